@@ -1,12 +1,12 @@
 @import gossipkit.grading.core.diagram.Drawing
 @import gossipkit.grading.mutation.report.InstructorPage
-@import gossipkit.grading.mutation.Origin
+@import gossipkit.grading.mutation.ResultOrigin
 @import gossipkit.grading.report.html.Tone
 
 @param InstructorPage page
 
 <section class="card" id="classics">
-<div class="row"><h2>Classic mutants</h2><p class="soft">Each is the reference with one classic mistake. Verdicts and runs: ${Origin.describe(page.report().provenance().classicRuns())}.</p></div>
+<div class="row"><h2>Classic mutants</h2><p class="soft">Each is the reference with one classic mistake. Verdicts and runs: ${ResultOrigin.describe(page.report().provenance().classicRuns())}.</p></div>
 <div class="classic headings eyebrow" aria-hidden="true"><span>mutant, and what it changes</span><span>points</span><span>verdict</span><span>killed by: Java method and check</span></div>
 @for(var classic : page.report().classics())
 !{var verdict = classic.verdict();}

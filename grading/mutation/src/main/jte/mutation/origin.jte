@@ -1,9 +1,9 @@
-@import gossipkit.grading.mutation.Origin
+@import gossipkit.grading.mutation.ResultOrigin
 @import gossipkit.grading.report.html.Tone
 @import java.util.List
 
-@param List<Origin> origins
+@param List<ResultOrigin> origins
 
 @if(!origins.isEmpty())
-<span class="badge origin ${Origin.areAllNow(origins) ? Tone.GOOD.css() : Tone.PLAIN.css()}">${Origin.describe(origins)}</span>
+<span class="badge origin ${ResultOrigin.areAllNow(origins) ? Tone.GOOD.css() : Tone.PLAIN.css()}">${ResultOrigin.describe(origins)}</span>
 @endif

@@ -70,7 +70,7 @@ final class FileRefit {
 
     /** Each change gets its own place, since the lines between two changes may have been edited. */
     private TreeMap<Integer, Hunk> placeChanges(Hunk hunk, int lostLineCost) {
-        Alignment alignment = new Alignment(hunk.before(), file, lostLineCost);
+        HunkAlignment alignment = new HunkAlignment(hunk.before(), file, lostLineCost);
         TreeMap<Integer, Hunk> placed = new TreeMap<>();
         hunk.changes().forEach((from, change) -> {
             List<Integer> places = alignment.places(from, from + change.before().size());

@@ -95,7 +95,7 @@ public final class KitMutants implements MutantModule {
             Refreshed result = new Workshop(kit.solution(lab), kit.diffs(lab), kit.mutantDrafts()).refresh();
             // A course has its diffs elsewhere, and must not change the kit.
             if (kit.diffs(lab).startsWith(kit.root().resolve("mutants/src"))) {
-                new Diffs(kit, lab, result).refresh();
+                new ReferenceDiffs(kit, lab, result).refresh();
             }
             return result;
         } catch (IOException e) {

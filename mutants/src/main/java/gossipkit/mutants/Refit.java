@@ -58,7 +58,7 @@ final class Refit {
             throw new BrokenMutant(String.join(", ", misfits()));
         }
         String text = text();
-        if (!Diffs.apply(text, reference).equals(mutated())) {
+        if (!ReferenceDiffs.apply(text, reference).equals(mutated())) {
             throw new BrokenMutant("cannot be laid onto the reference without doubt");
         }
         return text;

@@ -100,7 +100,11 @@ public final class LabBuild {
         packages.addAll(changed.get(checks));
         Result result = packages.isEmpty()
                 ? Result.BUILT
-                : new LabCompiler(vocabularies, checks, jars, new PackageUses(UpToDate.inputs(root), this::isOfALab))
+                : new LabCompiler(
+                                vocabularies,
+                                checks,
+                                jars,
+                                new PackageDependencies(UpToDate.inputs(root), this::isOfALab))
                         .compile(packages, out);
         if (result == Result.BUILT) {
             copy(cards, changed.get(cards));

@@ -31,10 +31,10 @@ final class LabCompiler {
     private final ModuleSources vocabularies;
     private final ModuleSources checks;
     private final StagedJars jars;
-    private final PackageUses uses;
+    private final PackageDependencies uses;
     private final StringWriter errors = new StringWriter();
 
-    LabCompiler(ModuleSources vocabularies, ModuleSources checks, StagedJars jars, PackageUses uses) {
+    LabCompiler(ModuleSources vocabularies, ModuleSources checks, StagedJars jars, PackageDependencies uses) {
         this.vocabularies = vocabularies;
         this.checks = checks;
         this.jars = jars;

@@ -12,8 +12,8 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,8 +57,9 @@ class LabImportTest {
                 .contains("/** How many fit. */", "SIZE = 2;", "enum Kind", "record Pair(int a)", "TODO 1: top")
                 .doesNotContainIgnoringCase("secret")
                 .doesNotContain("42");
-        List<Source> sources =
-                List.of(Source.read("Pile.java", starter), Source.read("Stack.java", folder.resolve("in/Stack.java")));
+        List<ExerciseSource> sources = List.of(
+                ExerciseSource.read("Pile.java", starter),
+                ExerciseSource.read("Stack.java", folder.resolve("in/Stack.java")));
         assertThat(JavaText.analyze(sources, List.of(), JavaRelease.DEFAULT)).hasSize(2);
     }
 
@@ -68,7 +69,8 @@ class LabImportTest {
                 .with("in/Twice.java", "class Twice { static int of(Pile pile) { return 2 * pile.top(); } }");
 
         assertThat(exercise.draft("").resolve("starter/Twice.java")).content().doesNotContain("2 *");
-        assertThat(new ProjectFolder(exercise.draft("--given Twice")).roles()).containsEntry("Twice.java", Role.GIVEN);
+        assertThat(new ProjectFolder(exercise.draft("--given Twice")).roles())
+                .containsEntry("Twice.java", FileRole.GIVEN);
     }
 
     @Test

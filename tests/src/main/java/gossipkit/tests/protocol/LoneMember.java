@@ -31,7 +31,7 @@ public final class LoneMember<P> {
     private final LoneTrace trace;
     private final PendingTimers timers = new PendingTimers();
     private Duration now = Duration.ZERO;
-    private final OwnClock clock = new OwnClock(() -> Instant.EPOCH.plus(now));
+    private final AdjustableMemberClock clock = new AdjustableMemberClock(() -> Instant.EPOCH.plus(now));
     private final P member;
     private String lastTimerCall = "handleTimer";
 

@@ -47,7 +47,7 @@ public final class ManualGroup<P> {
      */
     public record Envelope(long number, long step, int from, int to, Object message) {}
 
-    private record Node<P>(P member, OwnClock clock, List<Object> told) {}
+    private record Node<P>(P member, AdjustableMemberClock clock, List<Object> told) {}
 
     /** @param size how many members there are, including those that the check scripts (see {@link Roles#played}) */
     public ManualGroup(Protocol<P> protocol, int size, Roles roles) {
@@ -62,7 +62,8 @@ public final class ManualGroup<P> {
     }
 
     private Node<P> make(String name, Address address) {
-        OwnClock clock = new OwnClock(roles.clockAt(address, InstantSource.fixed(Instant.EPOCH)));
+        AdjustableMemberClock clock =
+                new AdjustableMemberClock(roles.clockAt(address, InstantSource.fixed(Instant.EPOCH)));
         RandomGenerator random = new SplittableRandom(Subject.seedFor("member " + name));
         P member = Guard.call(name, "the constructor", () -> roles.make(protocol, address, random, clock));
         return new Node<>(member, clock, new ArrayList<>());

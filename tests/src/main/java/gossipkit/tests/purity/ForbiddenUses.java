@@ -185,11 +185,11 @@ final class ForbiddenUses extends Remapper {
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             mapMethodDesc(descriptor);
             for (Object argument : arguments) {
-                if (!Bootstraps.isEnumLabel(argument)) {
+                if (!AllowedBootstraps.isEnumLabel(argument)) {
                     mapValue(argument);
                 }
             }
-            if (!Bootstraps.isAllowed(bootstrap)) {
+            if (!AllowedBootstraps.isAllowed(bootstrap)) {
                 mapValue(bootstrap);
             }
         }

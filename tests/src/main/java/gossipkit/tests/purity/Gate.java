@@ -100,7 +100,7 @@ public final class Gate {
 
     /** Whether that internal name or descriptor, of a class from {@link #rewrite}, names a forbidden type. */
     public static boolean namesForbiddenType(String name) {
-        return name.contains(Placeholders.PACKAGE);
+        return name.contains(PlaceholderRemapper.PACKAGE);
     }
 
     /**
@@ -163,13 +163,13 @@ public final class Gate {
     private SortedMap<String, byte[]> withTraps(SortedMap<String, byte[]> classes) {
         OwnClasses own = new OwnClasses();
         classes.values().forEach(own::add);
-        Placeholders placeholders = new Placeholders(own, allowed);
+        PlaceholderRemapper placeholders = new PlaceholderRemapper(own, allowed);
         SortedMap<String, byte[]> rewritten = new TreeMap<>();
         classes.forEach((name, bytes) -> {
             ClassNode type = new ClassNode();
             new ClassReader(bytes).accept(type, ClassReader.EXPAND_FRAMES);
             ForbiddenUses uses = new ForbiddenUses(own, type, allowed, denied);
-            new Traps(own, uses, Type.getType(trap), this::reason).addTo(type);
+            new TrapInserter(own, uses, Type.getType(trap), this::reason).addTo(type);
             ClassWriter writer = new ClassWriter(0);
             type.accept(placeholders.usedIn(writer));
             rewritten.put(name, writer.toByteArray());

@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Part of the gate: replaces forbidden code with allowed code that gives the same result, such as a parallel stream
- * with a sequential one. The originals stay forbidden, so {@link Traps} makes anything that is missed here throw.
+ * with a sequential one. The originals stay forbidden, so {@link TrapInserter} makes anything that is missed here throw.
  */
 final class Substitutes {
 
@@ -113,8 +113,8 @@ final class Substitutes {
             default -> Opcodes.H_INVOKEVIRTUAL;
         };
         Handle target = substitute(new Handle(tag, call.owner, call.name, call.desc, call.itf));
-        if (BulkOperations.include(target, own)) {
-            method.instructions.set(call, BulkOperations.call(target));
+        if (BulkOperationRewriter.include(target, own)) {
+            method.instructions.set(call, BulkOperationRewriter.call(target));
             return;
         }
         if (target.getTag() != tag) {
@@ -132,8 +132,9 @@ final class Substitutes {
             lambda.name = NOT_FINALIZE;
         }
         Handle original = (Handle) lambda.bsmArgs[1];
-        Handle target =
-                BulkOperations.include(original, own) ? BulkOperations.addBridge(type, original) : substitute(original);
+        Handle target = BulkOperationRewriter.include(original, own)
+                ? BulkOperationRewriter.addBridge(type, original)
+                : substitute(original);
         lambda.bsmArgs[1] = target;
         Type[] captured = Type.getArgumentTypes(lambda.desc);
         if (target.getTag() != original.getTag() && captured.length > 0) {

@@ -7,14 +7,14 @@ import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compat.OldRemark;
+import gossipkit.grading.core.compat.LegacyExportRemark;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Numbers;
 import gossipkit.grading.gradebook.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +103,8 @@ public final class ExportRecord {
         for (int index = 0; index < Math.min(lines.size(), roster.learners().size()); index++) {
             Learner learner = roster.learners().get(index);
             List<String> line = lines.get(index);
-            Optional<String> remark = OldRemark.exported(line.get(3));
-            Numbers.parse(line.get(1))
+            Optional<String> remark = LegacyExportRemark.exported(line.get(3));
+            CellNumbers.parse(line.get(1))
                     .filter(points -> remark.isPresent())
                     .map(points -> column.cell(Points.of(points), Boolean.parseBoolean(line.get(2))))
                     .filter(cell -> column.shows(format.rowOf(learner).cell(column.index()), cell))

@@ -5,12 +5,12 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.Attribution;
-import gossipkit.grading.gradebook.handin.Download;
-import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandInReceipt;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.handin.OtherVersion;
-import gossipkit.grading.gradebook.handin.Receipt;
+import gossipkit.grading.gradebook.handin.SubmissionAuthors;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.marking.LearnerTerms;
 import gossipkit.grading.gradebook.marking.Mark;
@@ -18,8 +18,8 @@ import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.platform.Learner;
-import gossipkit.grading.gradebook.platform.NamedRows;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RowLearnerMatcher;
 import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,8 +51,8 @@ public final class Gradebook {
     private final Optional<ImportFile> importFile;
     private final MarkingScheme scheme;
     private final Adjustments adjustments;
-    private final Attribution attribution;
-    private final HandIns handIns;
+    private final SubmissionAuthors attribution;
+    private final HandInTracker handIns;
     private final ScoreInputs inputs = new ScoreInputs();
     private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
@@ -83,19 +83,19 @@ public final class Gradebook {
             Roster roster,
             Optional<ImportFile> importFile,
             List<Submission> submissions,
-            Download download,
+            SubmissionDownload download,
             MarkingScheme scheme) {
         this.roster = roster;
         this.importFile = importFile;
         this.scheme = scheme;
-        this.attribution = new Attribution(roster, submissions, download);
-        this.adjustments = new Adjustments(table -> new NamedRows(roster, table, attribution::matchOf));
-        this.handIns = new HandIns(roster, attribution, adjustments, scheme.late());
-        download.names().forEach((submission, names) -> handIns.add(submission, Receipt.of(names)));
+        this.attribution = new SubmissionAuthors(roster, submissions, download);
+        this.adjustments = new Adjustments(table -> new RowLearnerMatcher(roster, table, attribution::matchOf));
+        this.handIns = new HandInTracker(roster, attribution, adjustments, scheme.late());
+        download.names().forEach((submission, names) -> handIns.add(submission, HandInReceipt.of(names)));
     }
 
     /** When and how the submissions were handed in. */
-    public HandIns handIns() {
+    public HandInTracker handIns() {
         return handIns;
     }
 
@@ -231,11 +231,11 @@ public final class Gradebook {
         notices.addAll(new UnusedEntries(scheme, handIns, terms, own)
                 .notices(graded.or(() -> given), work -> scoreOf(learner, work)));
         attribution.spellingDoubt(learner).ifPresent(notices::add);
-        importFile.ifPresent(file -> notices.addAll(new CanvasDoubts(file, attribution, this::markOf).of(learner)));
+        importFile.ifPresent(file -> notices.addAll(new CanvasNotices(file, attribution, this::markOf).of(learner)));
         Optional<RosterCell> present =
                 importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
         if (given.isEmpty()) {
-            Omission why = whyNoMark(learner)
+            MarkOmission why = whyNoMark(learner)
                     .orElseThrow()
                     .and(present.map(cell -> "; the roster keeps " + cell.text())
                             .orElse(""));
@@ -243,7 +243,7 @@ public final class Gradebook {
                     learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), notices);
         }
         Mark mark = given.get();
-        Optional<Omission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
+        Optional<MarkOmission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
         Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
         changed.ifPresent(file -> notices.addAll(file.notices(learner, mark)));
         notices.addAll(lossesOf(learner, terms));
@@ -297,9 +297,9 @@ public final class Gradebook {
                 .map(terms -> scheme.mark(work -> scoreOf(learner, work), terms));
     }
 
-    private Optional<Omission> whyNoMark(Learner learner) {
+    private Optional<MarkOmission> whyNoMark(Learner learner) {
         return whyNoScore(learner)
-                .or(() -> scheme.whyNoMark(adjustments.of(learner)).map(Omission::noMark));
+                .or(() -> scheme.whyNoMark(adjustments.of(learner)).map(MarkOmission::noMark));
     }
 
     private boolean isScored(String submission) {
@@ -315,27 +315,27 @@ public final class Gradebook {
                         attribution.whyNone(learner, handIns.statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
     }
 
-    private Optional<Omission> whyNoScore(Learner learner) {
+    private Optional<MarkOmission> whyNoScore(Learner learner) {
         Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
         if (only.isPresent()) {
 
             return only.map(withheld::get)
                     .or(() ->
                             isScored(only.get()) ? Optional.empty() : Optional.of("the submission could not be marked"))
-                    .map(Omission::noMark);
+                    .map(MarkOmission::noMark);
         }
         LearnerTerms terms = adjustments.of(learner);
         if (attribution.hasNoFile(learner) && !terms.corrections.isEmpty()) {
             return Optional.empty();
         }
-        Omission nothing = new Omission(Omission.Kind.NO_SUBMISSION, NOTHING)
+        MarkOmission nothing = new MarkOmission(MarkOmission.Kind.NO_SUBMISSION, NOTHING)
                 .and(terms.isLate() ? ", but has late days" : "")
                 .and(terms.extension
                         .map(until -> ", but has an extension until " + until)
                         .orElse(""));
         return Optional.of(attribution
                 .whyNone(learner, handIns.statusOf(learner))
-                .map(Omission::noMark)
+                .map(MarkOmission::noMark)
                 .orElse(nothing)
                 .and(attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
     }

@@ -5,13 +5,13 @@ import gossipkit.grading.gradebook.ExportRecord.Export;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.LearningPlatform;
 import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.PlainRoster;
-import gossipkit.grading.gradebook.platform.Platform;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +51,7 @@ public final class ImportFile {
      * @throws UsageError if the roster has no place for these marks
      */
     public ImportFile(Table roster, String assignment, String kind, ExportRecord exported, boolean overwrite) {
-        this.format = Platform.formatOf(roster);
+        this.format = LearningPlatform.formatOf(roster);
         this.column = format.column(assignment);
         this.comments = roster.indexOf(COMMENTS);
         this.kind = kind;
@@ -68,21 +68,21 @@ public final class ImportFile {
     }
 
     RosterCell cellOf(Learner learner) {
-        Row row = format.rowOf(learner);
+        InputRow row = format.rowOf(learner);
         String comment = hasComments() ? format.comment(row.cell(comments)) : "";
         return new RosterCell(column, format.markIn(row.cell(column.index())), comment, exported.to(column, learner));
     }
 
     /** Why that mark is not written. */
-    Optional<Omission> conflict(Learner learner, Mark mark) {
+    Optional<MarkOmission> conflict(Learner learner, Mark mark) {
         RosterCell cell = cellOf(learner);
         Optional<String> locked = format.whyLocked(learner);
         if (locked.isEmpty() && cell.isExemption()) {
             locked = Optional.of("the roster already has " + cell.text() + ", which the kit never replaces: "
                     + format.howToClear(cell.text()) + " to give " + written(mark));
         }
-        return locked.map(why -> new Omission(Omission.Kind.LOCKED, why))
-                .or(() -> whyKept(cell, mark).map(why -> new Omission(Omission.Kind.OTHER_MARK, why)));
+        return locked.map(why -> new MarkOmission(MarkOmission.Kind.LOCKED, why))
+                .or(() -> whyKept(cell, mark).map(why -> new MarkOmission(MarkOmission.Kind.OTHER_MARK, why)));
     }
 
     /** A warning if the roster may have been downloaded before the last export was uploaded. */

@@ -27,7 +27,7 @@ record LearnerResult(
         Learner learner,
         List<Submission> submissions,
         Optional<Mark> mark,
-        Optional<Omission> problem,
+        Optional<MarkOmission> problem,
         boolean changesRow,
         boolean keepsOtherMark,
         List<Notice> notices) {
@@ -36,7 +36,7 @@ record LearnerResult(
         return problem.isEmpty();
     }
 
-    boolean is(Omission.Kind kind) {
+    boolean is(MarkOmission.Kind kind) {
         return problem.filter(omission -> omission.kind() == kind).isPresent();
     }
 
@@ -65,8 +65,8 @@ record LearnerResult(
                 .toList();
     }
 
-    private Notice noticeOf(Omission why) {
-        if (why.kind() == Omission.Kind.NO_SUBMISSION) {
+    private Notice noticeOf(MarkOmission why) {
+        if (why.kind() == MarkOmission.Kind.NO_SUBMISSION) {
             return new Notice(Notice.Kind.NO_SUBMISSION, why.text(), "to give 0, enter 0 points in --adjust");
         }
         return new Notice(mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK, why.text());

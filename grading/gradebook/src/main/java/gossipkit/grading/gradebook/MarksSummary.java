@@ -68,11 +68,11 @@ record MarksSummary(
         if (capped > 0) {
             lines.add(counted(capped, "mark is", "marks are") + " lowered by maxIfNotPassed");
         }
-        long locked = count(result -> result.is(Omission.Kind.LOCKED));
+        long locked = count(result -> result.is(MarkOmission.Kind.LOCKED));
         if (locked > 0) {
             lines.add(counted(locked, "mark is", "marks are") + " not written, because the roster allows no change");
         }
-        long kept = count(result -> result.is(Omission.Kind.OTHER_MARK));
+        long kept = count(result -> result.is(MarkOmission.Kind.OTHER_MARK));
         if (kept > 0) {
             lines.add(counted(kept, "mark is", "marks are")
                     + " not written, because the column has other marks. --overwrite replaces them all, also those"

@@ -5,8 +5,8 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.MoodleWorksheet;
 import gossipkit.grading.gradebook.platform.PersonColumns;
-import gossipkit.grading.gradebook.platform.Worksheet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import java.util.zip.ZipOutputStream;
  *
  * @param reportNames the files that a learner gets
  */
-record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
+record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
         implements PlatformUpload {
 
     static final String FOLDER = "moodle";

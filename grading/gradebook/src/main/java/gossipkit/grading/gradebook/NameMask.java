@@ -4,8 +4,8 @@ import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.platform.TypedNames;
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.platform.TypedNameMatcher;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,12 +30,12 @@ final class NameMask implements UnaryOperator<String> {
 
     NameMask(Roster roster, List<Submission> submissions) {
         for (Learner learner : roster.learners()) {
-            keys.addAll(Words.of(TypedNames.withoutEnding(learner.name())));
+            keys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(learner.name())));
             Stream.concat(learner.nameOrders().stream(), learner.idsAndLogins())
-                    .map(Words::key)
+                    .map(NormalizedWords::key)
                     .forEach(keys::add);
         }
-        submissions.forEach(one -> keys.addAll(Words.of(TypedNames.withoutEnding(one.name()))));
+        submissions.forEach(one -> keys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(one.name()))));
     }
 
     @Override
@@ -50,6 +50,9 @@ final class NameMask implements UnaryOperator<String> {
     }
 
     private String masked(String word) {
-        return keys.contains(Words.key(word)) && !ORDINARY.matcher(word).matches() ? "***" : word;
+        return keys.contains(NormalizedWords.key(word))
+                        && !ORDINARY.matcher(word).matches()
+                ? "***"
+                : word;
     }
 }

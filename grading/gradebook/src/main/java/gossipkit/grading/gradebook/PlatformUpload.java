@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.CanvasExport;
 import gossipkit.grading.gradebook.platform.Learner;
-import gossipkit.grading.gradebook.platform.Worksheet;
+import gossipkit.grading.gradebook.platform.MoodleWorksheet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ interface PlatformUpload {
 
     /** Empty if the platform takes the whole roster back. */
     static Optional<PlatformUpload> of(ImportFile file, List<LearnerResult> results, List<String> reportNames) {
-        if (file.format() instanceof Worksheet sheet) {
+        if (file.format() instanceof MoodleWorksheet sheet) {
             return Optional.of(new MoodleUpload(sheet, file, results, reportNames));
         }
         return file.format() instanceof CanvasExport ? Optional.of(new CanvasUpload(file, results)) : Optional.empty();

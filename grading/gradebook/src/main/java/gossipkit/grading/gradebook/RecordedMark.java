@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.table.Numbers;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record RecordedMark(
 
     /** The mark minus the score, if there are both. */
     Optional<BigDecimal> adjustment() {
-        return Numbers.parse(mark)
-                .flatMap(points -> Numbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));
+        return CellNumbers.parse(mark)
+                .flatMap(points -> CellNumbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));
     }
 }

@@ -2,7 +2,7 @@ package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.marking.LearnerTerms;
 import gossipkit.grading.gradebook.marking.Mark;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * @param own the learner's submissions
  */
-record UnusedEntries(MarkingScheme scheme, HandIns handIns, LearnerTerms terms, List<Submission> own) {
+record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms terms, List<Submission> own) {
 
     List<Notice> notices(Optional<Mark> mark, Function<MarkingScheme.Work, Score> scores) {
         List<Notice> notices = new ArrayList<>();

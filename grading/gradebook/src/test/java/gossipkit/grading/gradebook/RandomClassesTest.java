@@ -10,16 +10,16 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.RandomClass.Naming;
 import gossipkit.grading.gradebook.RandomClass.Person;
 import gossipkit.grading.gradebook.RandomClass.Work;
-import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.platform.DownloadName;
 import gossipkit.grading.gradebook.platform.MoodleNaming;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.platform.UnknownNames;
-import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
 import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.TableLayout;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +147,7 @@ class RandomClassesTest {
         Table table = table(folder, moodle.worksheet().getBytes(StandardCharsets.UTF_8), Roster.LAYOUT);
         Roster roster = Roster.of(table);
         List<Submission> all =
-                Download.in(folder.resolve("in"), Optional.of(roster)).submissions();
+                SubmissionDownload.in(folder.resolve("in"), Optional.of(roster)).submissions();
         Gradebook book = gradebook(roster, table, all, folder);
         for (Submission submission : all) {
             String work = Files.readString(submission.path());
@@ -227,12 +227,13 @@ class RandomClassesTest {
         Table table = table(folder, tables.roster(teams > 1), Roster.LAYOUT);
         Roster roster = Roster.of(table);
         if (teams == 1) {
-            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), new UnknownNames(Assertions::fail));
+            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), new UnknownNamePolicy(Assertions::fail));
         }
-        List<Submission> all = Download.in(handedIn, Optional.of(roster)).submissions();
+        List<Submission> all =
+                SubmissionDownload.in(handedIn, Optional.of(roster)).submissions();
         Gradebook book = gradebook(roster, table, all, folder);
         book.adjustments()
-                .addLateDays(table(folder, tables.late(), Adjustments.LATE), new UnknownNames(Assertions::fail));
+                .addLateDays(table(folder, tables.late(), Adjustments.LATE), new UnknownNamePolicy(Assertions::fail));
         for (Submission submission : all) {
             Points score = scoreOf(submission);
             book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
@@ -249,7 +250,7 @@ class RandomClassesTest {
         return Points.of(Integer.parseInt(score));
     }
 
-    private static Table table(Path folder, byte[] content, Layout layout) throws IOException {
+    private static Table table(Path folder, byte[] content, TableLayout layout) throws IOException {
         return Table.read(Files.write(folder.resolve("table"), content), layout, warning -> {});
     }
 
@@ -265,7 +266,7 @@ class RandomClassesTest {
                 roster,
                 Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
                 all,
-                Download.in(folder.resolve("in"), Optional.of(roster)),
+                SubmissionDownload.in(folder.resolve("in"), Optional.of(roster)),
                 new MarkingScheme(
                         MarkingScheme.Work.CODE,
                         70,

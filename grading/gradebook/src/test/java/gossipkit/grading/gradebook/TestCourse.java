@@ -3,17 +3,17 @@ package gossipkit.grading.gradebook;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.platform.Learner;
-import gossipkit.grading.gradebook.platform.Platform;
+import gossipkit.grading.gradebook.platform.LearningPlatform;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.platform.UnknownNames;
-import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
 import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.TableLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class TestCourse {
     private String column = "swim";
     private String remark = "a <remark>";
     private boolean overwrite;
-    private Download download;
+    private SubmissionDownload download;
     private Gradebook book;
 
     public TestCourse(Path parent, String roster) throws IOException {
@@ -74,7 +74,7 @@ public final class TestCourse {
     /** An earlier batch has exported that mark for the learner in that row. */
     TestCourse exported(int row, String mark, String text) {
         Path out = folder.resolve("out");
-        String key = Platform.formatOf(table).column(column).key();
+        String key = LearningPlatform.formatOf(table).column(column).key();
         ExportRecord.of(out, column, "swim", warning -> {})
                 .with(List.of(
                         new ExportRecord.Export(key, roster.learners().get(row).key(), "swim", mark, text, false)))
@@ -94,7 +94,7 @@ public final class TestCourse {
     }
 
     public TestCourse groups(String text) {
-        roster.addTeams(table(text, Roster.TEAMS), new UnknownNames(warnings::add));
+        roster.addTeams(table(text, Roster.TEAMS), new UnknownNamePolicy(warnings::add));
         return this;
     }
 
@@ -103,7 +103,7 @@ public final class TestCourse {
         for (String file : files) {
             Files.createFile(handedIn.resolve(file));
         }
-        download = Download.in(handedIn, Optional.of(roster));
+        download = SubmissionDownload.in(handedIn, Optional.of(roster));
         ExportRecord exported = ExportRecord.of(folder.resolve("out"), column, "swim", warning -> {});
         book = new Gradebook(
                 roster,
@@ -124,7 +124,7 @@ public final class TestCourse {
     }
 
     public TestCourse late(String text) {
-        book.adjustments().addLateDays(table(text, Adjustments.LATE), new UnknownNames(warnings::add));
+        book.adjustments().addLateDays(table(text, Adjustments.LATE), new UnknownNamePolicy(warnings::add));
         return this;
     }
 
@@ -134,7 +134,7 @@ public final class TestCourse {
                         table(text, Adjustments.layout(CourseTerms.NONE)),
                         CourseTerms.NONE,
                         List.of(),
-                        new UnknownNames(warnings::add));
+                        new UnknownNamePolicy(warnings::add));
         return this;
     }
 
@@ -165,7 +165,7 @@ public final class TestCourse {
         return folder.resolve("out");
     }
 
-    private Table table(String text, Layout layout) {
+    private Table table(String text, TableLayout layout) {
         try {
             return Table.read(Files.writeString(folder.resolve("sheet.csv"), text), layout, warning -> {});
         } catch (IOException e) {

@@ -5,19 +5,19 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compat.OldImport;
+import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.CheckLimits;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectSources;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectOutline;
-import gossipkit.grading.importer.Starter.Origin;
+import gossipkit.grading.importer.ImportedStarter.Origin;
 import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,9 +40,9 @@ final class EarlierLab {
     private final String lab;
     private final Path root;
     private final String card;
-    private final CardEditor imported;
-    private final CardEditor items;
-    private final SortedMap<String, Role> roles = new TreeMap<>();
+    private final LabYamlEditor imported;
+    private final LabYamlEditor items;
+    private final SortedMap<String, FileRole> roles = new TreeMap<>();
     private final SortedSet<String> checks = new TreeSet<>();
     private final Optional<Lab> ofOldRelease;
     private final Supplier<Optional<Lab>> build;
@@ -64,11 +64,11 @@ final class EarlierLab {
                     + course.checks().resolve(lab));
         }
         imported = card().in("exercise").in("imported");
-        for (Role role : Role.values()) {
+        for (FileRole role : FileRole.values()) {
             imported.in("files").texts(role.key()).forEach(path -> roles.put(path, role));
         }
-        build = () ->
-                OldImport.orCurrent(course, lab).map(sources -> ProjectBuild.lab((ProjectSources) sources, release));
+        build = () -> LegacyImportReader.orCurrent(course, lab)
+                .map(sources -> ProjectBuild.lab((ProjectSources) sources, release));
         ofOldRelease = exists() && !course.isProject(lab) ? build.get() : Optional.empty();
         ofOldRelease.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
         items = card().in("exercise").in("items");
@@ -96,40 +96,40 @@ final class EarlierLab {
     }
 
     /** Returns a new editor for the lab's lab.yaml. */
-    CardEditor card() {
-        return CardEditor.of(card);
+    LabYamlEditor card() {
+        return LabYamlEditor.of(card);
     }
 
     /** The files and folders that lab.yaml lists, with their roles. */
-    SortedMap<String, Role> listed() {
+    SortedMap<String, FileRole> listed() {
         return roles;
     }
 
-    Optional<Role> roleOf(String path) {
+    Optional<FileRole> roleOf(String path) {
         return LabYaml.roleIn(roles, path);
     }
 
     /** The role that a file keeps, even after a move. An unused file keeps none, since a test may need it now. */
-    Optional<Role> roleOf(Source source) {
+    Optional<FileRole> roleOf(ExerciseSource source) {
         if (isOld()) {
             ProjectOutline outline = ofOldRelease.orElseThrow().project().outline();
             Predicate<String> isDeclared = type -> source.types().contains(ClassFiles.simpleName(type));
             return outline.types().stream()
                     .filter(isDeclared)
                     .findFirst()
-                    .map(type -> outline.given().contains(type) ? Role.GIVEN : Role.LEARNER);
+                    .map(type -> outline.given().contains(type) ? FileRole.GIVEN : FileRole.LEARNER);
         }
 
         return roleOf(source.path())
                 .or(() -> roles.keySet().stream()
                         .filter(path -> ("/" + path).endsWith("/" + source.inPackage()))
                         .map(roles::get)
-                        .min(Role::compareTo))
-                .filter(role -> role != Role.UNUSED);
+                        .min(FileRole::compareTo))
+                .filter(role -> role != FileRole.UNUSED);
     }
 
-    boolean leavesUnused(Source source) {
-        return roleOf(source.path()).equals(Optional.of(Role.UNUSED));
+    boolean leavesUnused(ExerciseSource source) {
+        return roleOf(source.path()).equals(Optional.of(FileRole.UNUSED));
     }
 
     List<String> hiddenMembers() {
@@ -143,7 +143,7 @@ final class EarlierLab {
         return checks;
     }
 
-    boolean hasTest(Source file, String method) {
+    boolean hasTest(ExerciseSource file, String method) {
 
         return items.keys().stream()
                 .filter(task ->
@@ -181,13 +181,13 @@ final class EarlierLab {
     }
 
     /** Returns the existing starter if replacing it with the proposed one would lose the teacher's work. */
-    Optional<Starter> starterInsteadOf(Starter proposed) throws IOException {
+    Optional<ImportedStarter> starterInsteadOf(ImportedStarter proposed) throws IOException {
         SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
                 ? CodeSources.contents(
                         root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey)
                 : files("starter");
         List<String> written = imported.texts("starterHash");
-        Predicate<Origin> isUnedited = origin -> written.contains(new Starter(present, origin).hash());
+        Predicate<Origin> isUnedited = origin -> written.contains(new ImportedStarter(present, origin).hash());
         boolean stays = written.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED
                 || switch (proposed.origin()) {
                     case GENERATED -> !isUnedited.test(Origin.GENERATED);
@@ -197,7 +197,7 @@ final class EarlierLab {
                 };
         // A named starter has no file of its own if learners create all their classes.
         boolean wasRemoved = present.isEmpty() && !isUnedited.test(Origin.NAMED);
-        return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !wasRemoved);
+        return Optional.of(new ImportedStarter(present, proposed.origin())).filter(one -> stays && !wasRemoved);
     }
 
     boolean isTestsOnly() {
@@ -219,10 +219,10 @@ final class EarlierLab {
         }
         SortedMap<String, Path> files = StarterFolder.filesIn(root.resolve("starter"));
         boolean isSideBySide = roles.keySet().stream()
-                .anyMatch(path -> roles.get(path) == Role.LEARNER && StarterFolder.isInVersion(path));
+                .anyMatch(path -> roles.get(path) == FileRole.LEARNER && StarterFolder.isInVersion(path));
         for (String path : published()) {
             Path file = root.resolve("project").resolve(path);
-            boolean isGivenClass = path.endsWith(".java") && roleOf(path).equals(Optional.of(Role.GIVEN));
+            boolean isGivenClass = path.endsWith(".java") && roleOf(path).equals(Optional.of(FileRole.GIVEN));
             boolean hasHiddenPart = hiddenMembers().stream()
                     .anyMatch(member ->
                             path.endsWith(ClassFiles.simpleName(member.replaceFirst("[#$].*", "")) + ".java"));

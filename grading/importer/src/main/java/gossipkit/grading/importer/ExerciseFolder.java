@@ -2,7 +2,7 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.StarterFolder;
@@ -62,10 +62,10 @@ final class ExerciseFolder {
     private final Path root;
     private final SortedSet<String> pointFiles = new TreeSet<>();
     private final SortedMap<String, Path> files;
-    private final List<Source> javaFiles;
-    private final List<Source> sources = new ArrayList<>();
-    private final List<Source> starter = new ArrayList<>();
-    private final Map<Source, List<Source>> usedBy = new HashMap<>();
+    private final List<ExerciseSource> javaFiles;
+    private final List<ExerciseSource> sources = new ArrayList<>();
+    private final List<ExerciseSource> starter = new ArrayList<>();
+    private final Map<ExerciseSource, List<ExerciseSource>> usedBy = new HashMap<>();
     private final StarterFiles starterFiles;
     private final boolean findsByName;
 
@@ -89,7 +89,7 @@ final class ExerciseFolder {
             throw new UsageError("there is no Java class in the solution, " + solution.get()
                     + ": name the folder that has its sources");
         }
-        List<Source> all = javaFiles.stream()
+        List<ExerciseSource> all = javaFiles.stream()
                 .filter(one -> options.excluded().stream().noneMatch(one::isNamed))
                 .toList();
         if (all.isEmpty()) {
@@ -110,13 +110,13 @@ final class ExerciseFolder {
                 .forEach(pointFiles::add);
         chooseAmongCopies(
                 all,
-                Comparator.comparing((Source one) -> !starter.contains(one))
+                Comparator.comparing((ExerciseSource one) -> !starter.contains(one))
                         .thenComparing(
                                 one -> solution.filter(one.file()::startsWith).isPresent())
                         .thenComparing(one -> SOLUTION.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
-        findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
+        findsByName = sources.stream().map(ExerciseSource::text).anyMatch(REFLECTION.asPredicate());
         if (!starterFiles.isNamed()) {
             starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
             starter.stream()
@@ -138,8 +138,8 @@ final class ExerciseFolder {
                 .anyMatch(name -> !name.equals(".") && liesIn(path, name));
         boolean isRead = !path.matches("(target|build|out/test)/.*|.*\\.jar")
                 && javaFiles.stream()
-                        .filter(OtherFiles::readsFiles)
-                        .flatMap(Source::strings)
+                        .filter(NonJavaFileRoles::readsFiles)
+                        .flatMap(ExerciseSource::strings)
                         .anyMatch(text -> liesIn(text.replaceFirst("^\\./", ""), top));
         return path.endsWith(".java") || !isAskedFor && !isRead;
     }
@@ -184,11 +184,11 @@ final class ExerciseFolder {
         return files;
     }
 
-    private static List<Source> sourcesIn(SortedMap<String, Path> files) {
+    private static List<ExerciseSource> sourcesIn(SortedMap<String, Path> files) {
         return files.keySet().stream()
                 .filter(path -> path.endsWith(".java"))
                 .filter(IGNORED.asMatchPredicate().or(OUTPUT.asMatchPredicate()).negate())
-                .map(path -> Source.read(path, files.get(path)))
+                .map(path -> ExerciseSource.read(path, files.get(path)))
                 .toList();
     }
 
@@ -208,14 +208,14 @@ final class ExerciseFolder {
             // A folder that also holds the solution is the teacher's own, with the teacher's notes.
             found.keySet()
                     .removeIf(path -> !path.endsWith(".java")
-                            && (Instructions.looksPrivate(path) || HiddenMarks.saysHidden(path, List.of())));
+                            && (InstructionPages.looksPrivate(path) || HiddenTestHints.saysHidden(path, List.of())));
         }
         if (found.containsKey(ProjectPlace.FILE)) {
             // An earlier handout serves as the starter.
             found.keySet().removeIf(path -> liesIn(path, "grading"));
         }
-        List<Source> classes = sourcesIn(found);
-        for (Source one : classes) {
+        List<ExerciseSource> classes = sourcesIn(found);
+        for (ExerciseSource one : classes) {
             Matcher solution = SOLUTION.matcher(one.sourceRoot());
             if (solution.find()
                     && classes.stream()
@@ -236,14 +236,14 @@ final class ExerciseFolder {
      * If several files declare the same class, the last in {@code order} belongs to the reference. The folder of the
      * first is taken as the starter, unless the user has named a starter.
      */
-    private void chooseAmongCopies(List<Source> all, Comparator<Source> order) {
+    private void chooseAmongCopies(List<ExerciseSource> all, Comparator<ExerciseSource> order) {
         Set<String> starterRoots = new HashSet<>();
-        Map<String, List<Source>> byName = all.stream()
+        Map<String, List<ExerciseSource>> byName = all.stream()
                 .sorted(order)
-                .collect(Collectors.groupingBy(Source::qualifiedName, TreeMap::new, Collectors.toList()));
-        for (List<Source> copies : byName.values()) {
-            Source first = copies.get(0);
-            Source last = copies.get(copies.size() - 1);
+                .collect(Collectors.groupingBy(ExerciseSource::qualifiedName, TreeMap::new, Collectors.toList()));
+        for (List<ExerciseSource> copies : byName.values()) {
+            ExerciseSource first = copies.get(0);
+            ExerciseSource last = copies.get(copies.size() - 1);
             sources.add(last);
             // Keep all copies that the order cannot rank. The import refuses them later if a test uses the class.
             copies.stream()
@@ -253,7 +253,7 @@ final class ExerciseFolder {
                 starterRoots.add(first.sourceRoot());
             }
         }
-        sources.sort(Comparator.comparing(Source::path));
+        sources.sort(Comparator.comparing(ExerciseSource::path));
         if (starter.isEmpty()) {
             all.stream().filter(one -> starterRoots.contains(one.sourceRoot())).forEach(starter::add);
         }
@@ -282,12 +282,12 @@ final class ExerciseFolder {
     }
 
     /** The reference and the tests, in the order of their paths. */
-    List<Source> sources() {
+    List<ExerciseSource> sources() {
         return sources;
     }
 
     /** The files of the teacher's starter, with its tests. None if there is no starter. */
-    List<Source> starter() {
+    List<ExerciseSource> starter() {
         return starter;
     }
 
@@ -302,21 +302,21 @@ final class ExerciseFolder {
 
     /** Whether learners get no test but those of the starter. */
     boolean starterHasAllVisibleTests() {
-        return starterFiles.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
+        return starterFiles.hasBuildFile() || starter.stream().anyMatch(ExerciseSource::declaresTests);
     }
 
-    boolean isSameInStarter(Source source) {
+    boolean isSameInStarter(ExerciseSource source) {
         return inStarter(source).filter(source::hasSameCode).isPresent();
     }
 
     /** The starter's version of that file. */
-    Optional<Source> inStarter(Source source) {
+    Optional<ExerciseSource> inStarter(ExerciseSource source) {
         return starter.stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))
                 .findFirst();
     }
 
-    boolean isOfTests(Source source) {
+    boolean isOfTests(ExerciseSource source) {
         return source.path().matches("(.*/)?tests?/.*")
                 || isOfGrader(source)
                 || source.usesTestLibrary() && source.words().stream().anyMatch(TEST_WORD.asMatchPredicate())
@@ -324,20 +324,20 @@ final class ExerciseFolder {
     }
 
     /** Whether the file belongs to a third-party grader, whose sources some courses copy into the project. */
-    private static boolean isOfGrader(Source source) {
+    private static boolean isOfGrader(ExerciseSource source) {
         return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
     }
 
     /** Whether the file declares tests, or may inherit some. */
-    boolean hasTests(Source source) {
+    boolean hasTests(ExerciseSource source) {
         return source.declaresTests()
                 || source.name().contains("Test")
                         && !Collections.disjoint(source.words(), Set.of("extends", "implements"))
-                        && reachedFrom(List.of(source)).stream().anyMatch(Source::declaresTests);
+                        && reachedFrom(List.of(source)).stream().anyMatch(ExerciseSource::declaresTests);
     }
 
     /** The files whose types one file names. */
-    List<Source> usedBy(Source source) {
+    List<ExerciseSource> usedBy(ExerciseSource source) {
         return usedBy.computeIfAbsent(
                 source,
                 user -> sources.stream()
@@ -346,9 +346,9 @@ final class ExerciseFolder {
     }
 
     /** Those files and all that they use, directly or not. */
-    List<Source> reachedFrom(Collection<Source> start) {
+    List<ExerciseSource> reachedFrom(Collection<ExerciseSource> start) {
         return sources.stream()
-                .filter(Reachable.from(start, this::usedBy)::contains)
+                .filter(GraphSearch.from(start, this::usedBy)::contains)
                 .toList();
     }
 }

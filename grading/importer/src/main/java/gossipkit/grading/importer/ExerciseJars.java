@@ -3,7 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.TestLibrary;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class ExerciseJars {
     }
 
     /** Adds the jars in the project's folder. Only jars that the sources use are kept, which omits build tools. */
-    void addUsed(Collection<Path> jars, List<Source> sources) {
+    void addUsed(Collection<Path> jars, List<ExerciseSource> sources) {
         offer(jars);
         kept.addAll(usedBy(sources));
     }
@@ -93,11 +93,11 @@ final class ExerciseJars {
      *
      * @throws UsageError if the lab needs such a jar
      */
-    void requireNoClassOf(List<Source> secret) {
+    void requireNoClassOf(List<ExerciseSource> secret) {
         secret.forEach(source -> offered.values()
                 .removeIf(names -> names.contains(source.qualifiedName().replace('.', '/'))));
         for (Path jar : kept) {
-            for (Source source : secret) {
+            for (ExerciseSource source : secret) {
                 if (classes.get(jar).contains(source.qualifiedName().replace('.', '/'))) {
                     throw source.refusal(
                             "is also in " + jar + ", which learners would get. Remove the class from that jar");
@@ -111,7 +111,7 @@ final class ExerciseJars {
     }
 
     /** The jars that the sources use, directly or not. A class that has a source needs no jar. */
-    Set<Path> usedBy(List<Source> sources) {
+    Set<Path> usedBy(List<ExerciseSource> sources) {
         Set<String> declared =
                 sources.stream().flatMap(one -> one.qualifiedNames().stream()).collect(Collectors.toSet());
         List<Path> named = classes.keySet().stream()
@@ -120,10 +120,10 @@ final class ExerciseJars {
                         .anyMatch(type ->
                                 !declared.contains(type) && sources.stream().anyMatch(one -> names(one, type))))
                 .toList();
-        return Reachable.from(named, this::neededBy);
+        return GraphSearch.from(named, this::neededBy);
     }
 
-    private static boolean names(Source source, String type) {
+    private static boolean names(ExerciseSource source, String type) {
         String packageName = ClassFiles.packageName(type);
         return source.words().contains(ClassFiles.simpleName(type))
                 && (source.packageName().equals(packageName)

@@ -4,7 +4,7 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.LinkedSubject;
@@ -27,11 +27,11 @@ import java.util.TreeMap;
 public final class FreeTests {
 
     private final Lab lab;
-    private final TrialBench bench;
+    private final TrialRunner bench;
     private final LinkedSubject givenClasses;
     private final CallLimits limits;
 
-    FreeTests(TrialBench bench, CompiledSubject reference, int limitFactor) {
+    FreeTests(TrialRunner bench, CompiledSubject reference, int limitFactor) {
         SortedMap<String, byte[]> given = new TreeMap<>(reference.classes());
         reference.writtenClasses().forEach(given::remove);
         this.lab = reference.lab();
@@ -48,7 +48,7 @@ public final class FreeTests {
         try (CheckSandbox sandbox = new CheckSandbox(lab);
                 LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
             CompiledSubject reference = subjects.compile(subjects.reference(lab).sources());
-            FreeTests free = new FreeTests(new TrialBench(subjects, process), reference, lab.limitFactor());
+            FreeTests free = new FreeTests(new TrialRunner(subjects, process), reference, lab.limitFactor());
             CheckCatalogue all = CheckCatalogue.of(lab);
             return all.checks().stream()
                     .filter(check -> PointShares.of(check, all) > 0)
@@ -92,7 +92,7 @@ public final class FreeTests {
     /** javac inlines constants, so a test of a learner's constant passes even without the learner's class. */
     private boolean mayTestAConstant(CheckInfo check) {
         Set<String> words = sourceOf(check)
-                .map(text -> Reachable.from(List.of(check.method().getName()), text::wordsOfMembers))
+                .map(text -> GraphSearch.from(List.of(check.method().getName()), text::wordsOfMembers))
                 .orElse(Set.of());
         return lab.project().declarations().values().stream()
                 .flatMap(bytes -> ClassFiles.parse(bytes).fields.stream())

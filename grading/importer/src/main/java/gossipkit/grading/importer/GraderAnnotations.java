@@ -37,8 +37,8 @@ final class GraderAnnotations {
     private static final String LIKE_POINTS =
             "(?i).*((?<!data|end)point|score|scoring|weight|credit|marks|grade(d|$)).*";
 
-    private final Map<CheckInfo, List<Annotation>> onMethod = new LinkedHashMap<>();
-    private final Map<Class<?>, List<Annotation>> onClass = new LinkedHashMap<>();
+    private final Map<CheckInfo, List<SourceAnnotation>> onMethod = new LinkedHashMap<>();
+    private final Map<Class<?>, List<SourceAnnotation>> onClass = new LinkedHashMap<>();
 
     /** @param javac must have analysed the tests, like {@link JavaText#task} */
     GraderAnnotations(JavacTask javac, Collection<CheckInfo> checks) {
@@ -48,13 +48,13 @@ final class GraderAnnotations {
                     symbol(javac, check.method().getDeclaringClass())
                             .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
                             .filter(method -> declares(javac, method, check))
-                            .flatMap(Annotation::on)
+                            .flatMap(SourceAnnotation::on)
                             .toList());
             onClass.computeIfAbsent(
                     check.type(),
                     type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                             .flatMap(one -> symbol(javac, one))
-                            .flatMap(Annotation::on)
+                            .flatMap(SourceAnnotation::on)
                             .toList());
         }
     }
@@ -76,12 +76,12 @@ final class GraderAnnotations {
     /** Whether the nearest annotation that states a visibility hides that test or class; empty if none states one. */
     static Optional<Boolean> hides(Element test) {
         return Stream.iterate(test, Objects::nonNull, Element::getEnclosingElement)
-                .flatMap(Annotation::on)
+                .flatMap(SourceAnnotation::on)
                 .flatMap(annotation -> hides(annotation).stream())
                 .findFirst();
     }
 
-    private static Optional<Boolean> hides(Annotation annotation) {
+    private static Optional<Boolean> hides(SourceAnnotation annotation) {
         if (annotation.is("(Hidden|Public)(Test)?")) {
             return Optional.of(annotation.is("Hidden.*"));
         }
@@ -125,7 +125,7 @@ final class GraderAnnotations {
         boolean needsAnnotation =
                 all(onMethod).anyMatch(one -> one.is(REQUIRED) && points(one).isPresent())
                         && onClass.get(check.type()).stream().noneMatch(one -> one.is(TOTAL));
-        List<Annotation> own = onMethod.get(check);
+        List<SourceAnnotation> own = onMethod.get(check);
         return Stream.of(
                         own.stream().filter(one -> one.is(POINTS)),
                         own.stream(),
@@ -136,7 +136,7 @@ final class GraderAnnotations {
                 .orElse(needsAnnotation ? BigDecimal.ZERO : BigDecimal.ONE);
     }
 
-    private static Optional<BigDecimal> points(Annotation annotation) {
+    private static Optional<BigDecimal> points(SourceAnnotation annotation) {
         if (annotation.is("Tag")) {
             return annotation
                     .values("value")
@@ -157,7 +157,7 @@ final class GraderAnnotations {
 
     /** The annotations that look like points but are not used for the weights, such as {@code @Points("22.1")}. */
     SortedSet<String> unread() {
-        Stream<Annotation> ofClasses = all(onClass)
+        Stream<SourceAnnotation> ofClasses = all(onClass)
                 .filter(one -> one.is(TOTAL)
                         ? one.values("allCorrect").anyMatch(Boolean.TRUE::equals)
                         : looksLikePoints(one) && !(one.is("Tag") && points(one).isPresent()));
@@ -166,11 +166,11 @@ final class GraderAnnotations {
                         all(onMethod)
                                 .filter(one ->
                                         looksLikePoints(one) && points(one).isEmpty()))
-                .map(Annotation::toString)
+                .map(SourceAnnotation::toString)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static boolean looksLikePoints(Annotation annotation) {
+    private static boolean looksLikePoints(SourceAnnotation annotation) {
         return annotation.is(LIKE_POINTS)
                 || annotation.values(LIKE_POINTS).findAny().isPresent()
                 || annotation.is("Tag|DisplayName")
@@ -180,7 +180,7 @@ final class GraderAnnotations {
                                         "(?i).*(\\d\\W?(points?|pts?|marks?)\\b|(points|score|weight)[=:_-]\\s?-?\\d).*");
     }
 
-    private static Stream<Annotation> all(Map<?, List<Annotation>> byOwner) {
+    private static Stream<SourceAnnotation> all(Map<?, List<SourceAnnotation>> byOwner) {
         return byOwner.values().stream().flatMap(List::stream);
     }
 }

@@ -2,8 +2,8 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.imported.Markers;
-import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.SolutionMarkers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,13 +15,13 @@ import org.apache.commons.io.FilenameUtils;
 /** Writes the three lists that end an import's output: what learners get, what is kept back, what was guessed. */
 final class HandoutSummary {
 
-    private final Draft draft;
+    private final LabDraft draft;
     private final SourceRoles roles;
     private final ExerciseFolder folder;
-    private final Publication publication;
+    private final PublishedFiles publication;
     private final List<String> published;
 
-    HandoutSummary(Draft draft) {
+    HandoutSummary(LabDraft draft) {
         this.draft = draft;
         roles = draft.roles();
         folder = roles.exercise().folder();
@@ -73,7 +73,7 @@ final class HandoutSummary {
         return all.isEmpty() ? "" : "  " + what + ": " + ImportSummary.firstOf(all) + "\n";
     }
 
-    private Stream<String> paths(Role... wanted) {
+    private Stream<String> paths(FileRole... wanted) {
         return publication.roles().keySet().stream()
                 .filter(path -> List.of(wanted).contains(publication.roles().get(path)));
     }
@@ -95,10 +95,10 @@ final class HandoutSummary {
                         draft.starter().files().keySet().stream()
                                 .sorted(Comparator.comparing(path -> !path.endsWith(".java"))))
                 + (roles.exercise().isTestsOnly()
-                        ? line("the classes to test, and their mutants", paths(Role.LEARNER))
+                        ? line("the classes to test, and their mutants", paths(FileRole.LEARNER))
                         : "")
-                + line("given files", paths(Role.GIVEN).filter(path -> !isReplaced(path)))
-                + line("visible tests and their data", paths(Role.TESTS).filter(path -> !isReplaced(path)))
+                + line("given files", paths(FileRole.GIVEN).filter(path -> !isReplaced(path)))
+                + line("visible tests and their data", paths(FileRole.TESTS).filter(path -> !isReplaced(path)))
                 + line(
                         "libraries",
                         Stream.of(libraries.jars(), libraries.offered())
@@ -106,19 +106,19 @@ final class HandoutSummary {
     }
 
     private String keptBack() {
-        List<String> unused = Stream.concat(draft.withoutRole().stream(), paths(Role.UNUSED))
+        List<String> unused = Stream.concat(draft.withoutRole().stream(), paths(FileRole.UNUSED))
                 .filter(path -> !isStartersCopy(path))
                 .toList();
-        return (roles.exercise().isTestsOnly() ? "" : line("the reference", paths(Role.LEARNER)))
+        return (roles.exercise().isTestsOnly() ? "" : line("the reference", paths(FileRole.LEARNER)))
                 + line(
                         "the solution's copies, since learners get the starter's (--visible FILE hands one out)",
-                        Stream.concat(paths(Role.TESTS, Role.PRIVATE), unused.stream())
+                        Stream.concat(paths(FileRole.TESTS, FileRole.PRIVATE), unused.stream())
                                 .filter(path -> isReplaced(path) && !publication.isSameInStarter(path)))
                 + line(
                         "hidden tests and private files (--visible NAME hands one out)",
                         Stream.concat(
-                                paths(Role.PRIVATE).filter(path -> !isReplaced(path)),
-                                roles.with(Role.TESTS).stream()
+                                paths(FileRole.PRIVATE).filter(path -> !isReplaced(path)),
+                                roles.with(FileRole.TESTS).stream()
                                         .filter(test -> !isReplaced(test.path()))
                                         .flatMap(test -> roles.cutFrom(test).stream())))
                 + line(
@@ -126,7 +126,7 @@ final class HandoutSummary {
                         draft.instructions().stream()
                                 .filter(page -> !folder.starterFiles().isNamed()
                                         && page.toString().endsWith(".md"))
-                                .filter(page -> !Markers.in(page.toString(), TextFile.read(page))
+                                .filter(page -> !SolutionMarkers.in(page.toString(), TextFile.read(page))
                                         .isEmpty())
                                 .map(page -> page.getFileName().toString()))
                 + line(
@@ -141,7 +141,7 @@ final class HandoutSummary {
                 || folder.starter().stream().anyMatch(one -> one.file().equals(file));
         return isOfStarter
                 && (draft.hasStarterFor(file)
-                        || paths(Role.GIVEN, Role.TESTS)
+                        || paths(FileRole.GIVEN, FileRole.TESTS)
                                 .anyMatch(other -> publication.copyOf(other).equals(Optional.of(file))));
     }
 
@@ -158,7 +158,7 @@ final class HandoutSummary {
     private Stream<String> guessedClasses() {
         return roles.written().stream()
                 .filter(one -> publication.options().classes().stream().noneMatch(one::isNamed))
-                .map(Source::path)
+                .map(ExerciseSource::path)
                 .filter(this::isGuess);
     }
 
@@ -176,18 +176,18 @@ final class HandoutSummary {
                                 .filter(one -> !isNamed
                                         && folder.inStarter(one).isEmpty()
                                         && MarkedStarter.of(one, roles).isPresent())
-                                .map(Source::path))
+                                .map(ExerciseSource::path))
                 + line(
                         "learners may see these (--hidden NAME or --exclude NAME keeps one back)",
-                        paths(Role.GIVEN, Role.TESTS).filter(this::isGuess))
+                        paths(FileRole.GIVEN, FileRole.TESTS).filter(this::isGuess))
                 + line(
                         "these count as hidden, but learners get them with your starter (--hidden NAME keeps one back)",
                         Stream.concat(
-                                        paths(Role.PRIVATE),
-                                        roles.with(Role.TESTS).stream()
+                                        paths(FileRole.PRIVATE),
+                                        roles.with(FileRole.TESTS).stream()
                                                 .filter(test ->
                                                         !roles.cutFrom(test).isEmpty())
-                                                .map(Source::path))
+                                                .map(ExerciseSource::path))
                                 .filter(path -> publication.options().hidden().isEmpty()
                                         && isReplaced(path)
                                         && publication.isSameInStarter(path)))

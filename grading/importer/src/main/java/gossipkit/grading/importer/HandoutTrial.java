@@ -4,10 +4,10 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.imported.StarterFolder;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class HandoutTrial {
     private final Path exercise;
     private final SortedMap<String, byte[]> handout;
     private final JavaRelease release;
-    private final List<Source> reference;
+    private final List<ExerciseSource> reference;
 
     HandoutTrial(Path lab, Path exercise, SortedMap<String, byte[]> handout, JavaRelease release) {
         this.lab = lab;
@@ -47,8 +47,8 @@ final class HandoutTrial {
         this.release = release;
         ProjectFolder project = new ProjectFolder(lab);
         reference = project.roles().keySet().stream()
-                .filter(path -> project.roles().get(path) == Role.LEARNER && isClass(path))
-                .map(path -> Source.read(path, project.project().resolve(path)))
+                .filter(path -> project.roles().get(path) == FileRole.LEARNER && isClass(path))
+                .map(path -> ExerciseSource.read(path, project.project().resolve(path)))
                 .toList();
     }
 
@@ -73,13 +73,13 @@ final class HandoutTrial {
 
     private List<String> compileErrors() throws IOException {
         List<String> errors = new ArrayList<>();
-        List<Source> sources = new ArrayList<>(reference);
+        List<ExerciseSource> sources = new ArrayList<>(reference);
         Path root = lab.resolve("handout").toAbsolutePath();
         for (String path :
                 handout.keySet().stream().filter(HandoutTrial::isClass).toList()) {
-            Source source = Source.of(path, root.resolve(path), TextFile.decode(handout.get(path)));
+            ExerciseSource source = ExerciseSource.of(path, root.resolve(path), TextFile.decode(handout.get(path)));
             // The kit's compiler accepts any name for a file, but a learner's javac does not.
-            Outline.of(source.text())
+            SourceOutline.of(source.text())
                     .publicType()
                     .filter(type -> !source.file().endsWith(type + ".java"))
                     .ifPresent(type -> errors.add(path + " must be named " + type + ".java, after its public class"));

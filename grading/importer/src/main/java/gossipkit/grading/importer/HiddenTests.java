@@ -5,7 +5,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.remote.testrunner.TestMethods;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -64,7 +64,7 @@ final class HiddenTests {
         if (symbol.getKind() != ElementKind.METHOD) {
             return false;
         }
-        return Annotation.on(symbol)
+        return SourceAnnotation.on(symbol)
                         .anyMatch(mark -> TestMethods.ANNOTATIONS.stream().anyMatch(mark::is))
                 || symbol.getSimpleName().toString().startsWith("test")
                         && withSupertypes((TypeElement) symbol.getEnclosingElement())
@@ -176,7 +176,7 @@ final class HiddenTests {
     }
 
     private Set<String> neededBy(Collection<String> start) {
-        return Reachable.from(
+        return GraphSearch.from(
                 start,
                 name -> Stream.ofNullable(parts.get(name))
                         .flatMap(part -> Stream.concat(
@@ -186,7 +186,7 @@ final class HiddenTests {
     }
 
     /** Whether nothing of that file is visible. */
-    boolean covers(Source file) {
+    boolean covers(ExerciseSource file) {
         return hidden.containsAll(file.qualifiedNames());
     }
 

@@ -1,6 +1,6 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Writes the output of {@code lab import}: the role of each file, the points of each test, and warnings. */
 record ImportSummary(
-        Draft draft,
+        LabDraft draft,
         CheckCatalogue checks,
         LabTrial.Result trial,
         Set<String> unreadAnnotations,
@@ -64,7 +64,7 @@ record ImportSummary(
     }
 
     /** Returns hints on why the reference may fail its tests in the grader although it passes them under JUnit. */
-    static String possibleCauses(Draft draft) {
+    static String possibleCauses(LabDraft draft) {
         String causes = "";
         if (!draft.withoutRole().isEmpty()) {
             causes += "\n  Tests cannot read these files until you add them with --given or --hidden: "
@@ -84,7 +84,7 @@ record ImportSummary(
     private String files() {
         SourceRoles roles = draft.roles();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
-        for (Role role : List.of(Role.LEARNER, Role.GIVEN, Role.TESTS, Role.PRIVATE)) {
+        for (FileRole role : List.of(FileRole.LEARNER, FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE)) {
             roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
             pathsWith(role)
                     .filter(path -> !path.endsWith(".java"))
@@ -93,7 +93,7 @@ record ImportSummary(
                             role.key(),
                             hasOtherCopy(path)
                                     ? "the starter's copy"
-                                    : role == Role.PRIVATE ? "nothing" : "the file")));
+                                    : role == FileRole.PRIVATE ? "nothing" : "the file")));
         }
         List<String> callable = draft.yaml().imported().texts("libraries");
         for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
@@ -110,14 +110,14 @@ record ImportSummary(
         return draft.publication().copyOf(path).filter(draft::hasStarterFor).isPresent();
     }
 
-    private Stream<String> pathsWith(Role role) {
-        SortedMap<String, Role> roles = draft.yaml().roles();
+    private Stream<String> pathsWith(FileRole role) {
+        SortedMap<String, FileRole> roles = draft.yaml().roles();
         return roles.keySet().stream().filter(path -> roles.get(path) == role);
     }
 
-    private String handedOut(Source source, Role role) {
+    private String handedOut(ExerciseSource source, FileRole role) {
         SourceRoles roles = draft.roles();
-        if (role != Role.LEARNER && hasOtherCopy(source.path())) {
+        if (role != FileRole.LEARNER && hasOtherCopy(source.path())) {
             return "the starter's copy";
         }
         boolean isCut = !roles.cutFrom(source).isEmpty();
@@ -176,7 +176,7 @@ record ImportSummary(
                     note("No visible test", "each is hidden, or needs hidden code. --visible CLASS hands some out"));
         }
         trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
-        Task.of(draft.roles()).stream()
+        ImportedTask.of(draft.roles()).stream()
                 .flatMap(task -> task.classes().stream())
                 .filter(name -> checks.checks().stream()
                         .noneMatch(check -> check.type().getName().equals(name)))

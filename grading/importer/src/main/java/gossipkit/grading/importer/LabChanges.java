@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Writes the part of the output of {@code lab import --update} that lists the changed files and checks. */
-record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
+record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
 
     /**
      * @param updated the folder of the updated lab

@@ -9,10 +9,10 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.course.CourseLayout;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.ProjectSources;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.JavaSetting;
@@ -106,8 +106,9 @@ public final class LabImport {
         try (work) {
             progress.accept("compiling");
             EarlierLab earlier = new EarlierLab(course, lab, release);
-            Exercise exercise = new Exercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
-            Draft draft = new Draft(lab, exercise, options, earlier);
+            CompiledExercise exercise =
+                    new CompiledExercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
+            LabDraft draft = new LabDraft(lab, exercise, options, earlier);
             draft.writeTo(trial);
             ImportSummary summary = complete(draft, trial, options, earlier);
             String text = earlier.exists()
@@ -130,7 +131,7 @@ public final class LabImport {
     }
 
     /** Runs the tests, and adds what follows from them: points, limits, the pass mark and mutants. */
-    private ImportSummary complete(Draft draft, Path folder, ImportOptions options, EarlierLab earlier)
+    private ImportSummary complete(LabDraft draft, Path folder, ImportOptions options, EarlierLab earlier)
             throws IOException {
         LabYaml yaml = draft.yaml();
         excludeChecks(options.excluded(), draft, folder);
@@ -171,7 +172,7 @@ public final class LabImport {
             Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
         }
         progress.accept("grading the reference");
-        ReferenceGrade.requireAllPoints(catalogue, draft.roles().with(Role.LEARNER));
+        ReferenceGrade.requireAllPoints(catalogue, draft.roles().with(FileRole.LEARNER));
         Path mutants = Files.createDirectories(folder.resolve("mutants"));
         for (Map.Entry<String, String> diff : trial.mutants().diffs().entrySet()) {
             if (!Files.exists(mutants.resolve(diff.getKey() + ".diff"))) {
@@ -182,7 +183,7 @@ public final class LabImport {
     }
 
     /** If the trial fails with the default locale en-US, retries it with the locale en. */
-    private LabTrial.Result firstTrial(Lab tried, Draft draft, Path folder) throws IOException {
+    private LabTrial.Result firstTrial(Lab tried, LabDraft draft, Path folder) throws IOException {
         try {
             return trial(tried, draft, folder);
         } catch (UsageError withCountry) {
@@ -199,7 +200,7 @@ public final class LabImport {
     }
 
     /** Tests that disturb each other on the reference get a second trial, in which each runs alone. */
-    private LabTrial.Result trial(Lab tried, Draft draft, Path folder) throws IOException {
+    private LabTrial.Result trial(Lab tried, LabDraft draft, Path folder) throws IOException {
         try {
             return LabTrial.run(
                     tried,
@@ -229,7 +230,7 @@ public final class LabImport {
                 .checks();
     }
 
-    private void excludeChecks(List<String> excluded, Draft draft, Path folder) throws IOException {
+    private void excludeChecks(List<String> excluded, LabDraft draft, Path folder) throws IOException {
         List<String> names = new ArrayList<>(excluded);
         names.removeIf(draft.roles().exercise().folder()::has);
         names.removeAll(draft.yaml().imported().texts("leftOut"));

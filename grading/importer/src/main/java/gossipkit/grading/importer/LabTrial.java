@@ -49,7 +49,7 @@ public final class LabTrial {
     private static final int SEEDS = 4;
 
     private final Lab lab;
-    private final TrialBench bench;
+    private final TrialRunner bench;
     private final Set<String> countedBefore;
     private final SortedMap<String, String> leftOut = new TreeMap<>();
     private final List<String> passedByStarter = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class LabTrial {
         }
     }
 
-    private LabTrial(Lab lab, TrialBench bench, Set<String> countedBefore) {
+    private LabTrial(Lab lab, TrialRunner bench, Set<String> countedBefore) {
         this.countedBefore = countedBefore;
         this.lab = lab;
         this.bench = bench;
@@ -117,7 +117,7 @@ public final class LabTrial {
             Consumer<String> progress) {
         try (CheckSandbox sandbox = new CheckSandbox(lab);
                 LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
-            return new LabTrial(lab, new TrialBench(new Subjects(), process), countedBefore)
+            return new LabTrial(lab, new TrialRunner(new Subjects(), process), countedBefore)
                     .run(checks, new SubjectSources("the reference", lab, reference), starter, progress);
         } catch (Ungradable why) {
             why.requireSubjectAtFault();

@@ -2,8 +2,8 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.CheckLimits;
-import gossipkit.grading.core.imported.Markers;
-import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.SolutionMarkers;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -31,13 +31,13 @@ final class LabYaml {
             """;
     private static final Pattern HEADING = Pattern.compile("(?m)^# +(?!Instructions|Introduction)(.*\\S)");
 
-    private final CardEditor card;
-    private final CardEditor imported;
-    private final SortedMap<String, Role> roles;
+    private final LabYamlEditor card;
+    private final LabYamlEditor imported;
+    private final SortedMap<String, FileRole> roles;
 
-    LabYaml(String lab, SourceRoles java, OtherFiles others, EarlierLab earlier) {
+    LabYaml(String lab, SourceRoles java, NonJavaFileRoles others, EarlierLab earlier) {
         card = earlier.card();
-        CardEditor exercise = card.in("exercise");
+        LabYamlEditor exercise = card.in("exercise");
         imported = exercise.in("imported");
         if (!earlier.exists()) {
             card.put("id", lab);
@@ -56,12 +56,12 @@ final class LabYaml {
             List.of("classes", "given", "runsIn", "standIn", "packages").forEach(imported::remove);
         }
         roles = new TreeMap<>(others.roles());
-        for (Role role : Role.values()) {
+        for (FileRole role : FileRole.values()) {
             java.with(role).forEach(source -> roles.put(source.path(), role));
         }
         java.exercise().folder().files().keySet().stream()
                 .filter(path -> path.endsWith(".java"))
-                .forEach(path -> roles.putIfAbsent(path, Role.UNUSED));
+                .forEach(path -> roles.putIfAbsent(path, FileRole.UNUSED));
         listRoles(earlier);
         imported.put("hidden", java.cut());
         extend("resources", others.resources(), this::exists);
@@ -71,14 +71,14 @@ final class LabYaml {
         ExerciseJars libraries = java.exercise().libraries();
         extend(
                 "libraries",
-                namesOf(libraries.usedBy(java.with(Role.LEARNER, Role.GIVEN))),
+                namesOf(libraries.usedBy(java.with(FileRole.LEARNER, FileRole.GIVEN))),
                 namesOf(libraries.jars())::contains);
     }
 
-    private static String title(SourceRoles java, OtherFiles others) {
+    private static String title(SourceRoles java, NonJavaFileRoles others) {
         return others.instructions().stream()
                 .filter(path -> path.toString().endsWith(".md"))
-                .flatMap(path -> HEADING.matcher(Markers.strip(path.toString(), TextFile.read(path)))
+                .flatMap(path -> HEADING.matcher(SolutionMarkers.strip(path.toString(), TextFile.read(path)))
                         .results()
                         .limit(1))
                 .map(heading -> heading.group(1))
@@ -91,7 +91,7 @@ final class LabYaml {
     }
 
     /** Returns the role of the most specific listed file or folder that contains the path. */
-    static Optional<Role> roleIn(Map<String, Role> listed, String path) {
+    static Optional<FileRole> roleIn(Map<String, FileRole> listed, String path) {
         return listed.keySet().stream()
                 .filter(place -> ExerciseFolder.liesIn(path, place))
                 .max(Comparator.comparingInt(String::length))
@@ -104,14 +104,14 @@ final class LabYaml {
 
     /** Lists single files, so that a new file is never handed out unasked. Folders that the teacher listed stay. */
     private void listRoles(EarlierLab earlier) {
-        SortedMap<String, Role> listed = new TreeMap<>(earlier.listed());
+        SortedMap<String, FileRole> listed = new TreeMap<>(earlier.listed());
         listed.keySet().removeIf(place -> !exists(place));
         roles.forEach((path, role) -> {
             if (!roleIn(listed, path).equals(Optional.of(role))) {
                 listed.put(path, role);
             }
         });
-        for (Role role : Role.values()) {
+        for (FileRole role : FileRole.values()) {
             imported.in("files")
                     .put(
                             role.key(),
@@ -131,16 +131,16 @@ final class LabYaml {
     }
 
     /** The role of each file that has one, by its path. */
-    SortedMap<String, Role> roles() {
+    SortedMap<String, FileRole> roles() {
         return roles;
     }
 
-    CardEditor card() {
+    LabYamlEditor card() {
         return card;
     }
 
     /** The settings below {@code imported}. */
-    CardEditor imported() {
+    LabYamlEditor imported() {
         return imported;
     }
 

@@ -3,8 +3,8 @@ package gossipkit.grading.importer;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import gossipkit.grading.core.base.JavaLexer;
-import gossipkit.grading.core.imported.Markers;
-import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.SolutionMarkers;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,15 +22,15 @@ final class MarkedStarter {
      * Returns the file without its marked parts. Empty if the rest may still reveal the solution: no marked part is in
      * a method that the tests name, or an unknown marker remains.
      */
-    static Optional<String> of(Source source, SourceRoles roles) {
+    static Optional<String> of(ExerciseSource source, SourceRoles roles) {
         JavaText tree = roles.exercise().tree(source);
-        Set<String> tested = roles.with(Role.TESTS, Role.PRIVATE).stream()
+        Set<String> tested = roles.with(FileRole.TESTS, FileRole.PRIVATE).stream()
                 .flatMap(test -> test.words().stream())
                 .collect(Collectors.toSet());
         StringBuilder text = new StringBuilder();
         int copied = 0;
         boolean isTested = false;
-        for (Markers.Region region : source.marked()) {
+        for (SolutionMarkers.Region region : source.marked()) {
             String marked = source.text().substring(region.start(), region.end());
             Optional<MethodTree> method = methodAround(region, tree)
                     .filter(any ->
@@ -50,7 +50,7 @@ final class MarkedStarter {
         return isTested && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
     }
 
-    private static Optional<MethodTree> methodAround(Markers.Region region, JavaText tree) {
+    private static Optional<MethodTree> methodAround(SolutionMarkers.Region region, JavaText tree) {
         return tree.nodes().stream()
                 .map(TreePath::getLeaf)
                 .filter(MethodTree.class::isInstance)
@@ -60,7 +60,8 @@ final class MarkedStarter {
     }
 
     /** Whether the method needs a throw statement: the region ends it, and no other region leaves stub code. */
-    private static boolean needsEnd(MethodTree method, Source source, JavaText tree, Markers.Region region) {
+    private static boolean needsEnd(
+            MethodTree method, ExerciseSource source, JavaText tree, SolutionMarkers.Region region) {
         return method.getReturnType() != null
                 && tree.code(region.end(), tree.end(method)).equals("}")
                 && source.marked().stream()

@@ -30,7 +30,7 @@ public final class MutantSearch {
     /** Extra steps and calls for a mutant. The number is small, so that even a loop that builds a string ends soon. */
     private static final int SPARE = 20_000;
 
-    private final TrialBench bench;
+    private final TrialRunner bench;
     private final SubjectSources reference;
     private final Map<CheckInfo, Usage> checks;
     private final int seeds;
@@ -79,7 +79,7 @@ public final class MutantSearch {
         }
     }
 
-    MutantSearch(TrialBench bench, SubjectSources reference, Map<CheckInfo, Usage> checks, int seeds) {
+    MutantSearch(TrialRunner bench, SubjectSources reference, Map<CheckInfo, Usage> checks, int seeds) {
         this.bench = bench;
         this.reference = reference;
         this.checks = checks;

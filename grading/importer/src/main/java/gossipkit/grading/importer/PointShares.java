@@ -22,7 +22,7 @@ import java.util.function.ToDoubleFunction;
 final class PointShares {
     static final int ALL = 100;
 
-    private final CardEditor items;
+    private final LabYamlEditor items;
     private final List<CheckInfo> checks;
     private final Map<String, Integer> rows;
 
@@ -33,7 +33,7 @@ final class PointShares {
      * @param checks the checks that earn points
      * @param rows how many cases each check has, by id
      */
-    PointShares(CardEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
+    PointShares(LabYamlEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
         Map<String, BigDecimal> read = annotations.weights(check -> rows.get(check.id()));
         this.stated = read.values().stream().anyMatch(points -> points.signum() > 0) ? read : Map.of();
         this.rows = rows;
@@ -42,12 +42,12 @@ final class PointShares {
     }
 
     /** Writes the tasks of a new lab. Each whole point goes to the task that is furthest below its exact share. */
-    void share(List<Task> all) {
-        Map<Task, Integer> points = new LinkedHashMap<>();
+    void share(List<ImportedTask> all) {
+        Map<ImportedTask, Integer> points = new LinkedHashMap<>();
         all.stream().filter(task -> worth(task) > 0).forEach(task -> points.put(task, 1));
         double total = all.stream().mapToDouble(this::worth).sum();
         for (int given = points.size(); given < ALL; given++) {
-            Task next = Collections.max(
+            ImportedTask next = Collections.max(
                     points.keySet(), Comparator.comparing(task -> worth(task) * ALL / total - points.get(task)));
             points.merge(next, 1, Integer::sum);
         }
@@ -62,7 +62,7 @@ final class PointShares {
         });
     }
 
-    private double worth(Task task) {
+    private double worth(ImportedTask task) {
         double sum = task.among(checks).stream()
                 .mapToDouble(check -> weightOf(check).doubleValue())
                 .sum();
@@ -80,15 +80,15 @@ final class PointShares {
      *
      * @throws UsageError if a task has no test left
      */
-    void keep(List<Task> tasks, Set<String> known) {
-        for (Task task : tasks) {
+    void keep(List<ImportedTask> tasks, Set<String> known) {
+        for (ImportedTask task : tasks) {
             List<CheckInfo> own = task.among(checks);
             if (own.isEmpty()) {
                 throw new UsageError("the task " + task.id() + " would have no test. In lab.yaml, correct its class, or"
                         + " remove it and give its points to other tasks.");
             }
             task.addTo(items, 1);
-            CardEditor item = items.in(task.id());
+            LabYamlEditor item = items.in(task.id());
             List<String> names = checks.stream()
                     .filter(check -> check.item().id().equals(task.id()))
                     .map(PointShares::nameOf)
@@ -100,7 +100,7 @@ final class PointShares {
                 item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : asBefore);
             }
             if (item.keys().contains("byRow")) {
-                CardEditor byRow = item.in("byRow");
+                LabYamlEditor byRow = item.in("byRow");
                 byRow.retain(names);
                 byRow.keys().forEach(name -> byRow.put(name, rows.get(task.id() + "." + name)));
             }

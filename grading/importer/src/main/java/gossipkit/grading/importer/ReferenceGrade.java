@@ -26,11 +26,11 @@ final class ReferenceGrade {
     private ReferenceGrade() {}
 
     /** @throws UsageError with the cause, if the reference loses a point */
-    static void requireAllPoints(CheckCatalogue checks, List<Source> reference) throws IOException {
+    static void requireAllPoints(CheckCatalogue checks, List<ExerciseSource> reference) throws IOException {
         Lab lab = checks.lab();
         try (TemporaryFolder upload = TemporaryFolder.create("reference");
                 CheckSandbox sandbox = new CheckSandbox(lab)) {
-            for (Source source : reference) {
+            for (ExerciseSource source : reference) {
                 CodeSources.write(Map.of(source.inPackage(), Files.readAllBytes(source.file())), upload.path());
             }
             CompiledSubject compiled = new Subjects().compile(LabTrial.handedIn(NAME, lab, upload.path()));

@@ -86,11 +86,11 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
     }
 
     /** The string literals that name hidden data files, or data that the starter has changed or only in part. */
-    Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
-        if (code.stream().noneMatch(OtherFiles::readsFiles)) {
+    Set<String> stringsOfPrivateData(List<ExerciseSource> code, ImportOptions options) {
+        if (code.stream().noneMatch(NonJavaFileRoles::readsFiles)) {
             return Set.of();
         }
-        Set<String> strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
+        Set<String> strings = code.stream().flatMap(ExerciseSource::strings).collect(Collectors.toSet());
         Set<String> found = new TreeSet<>();
         List<String> data = exercise.files().keySet().stream()
                 .filter(path -> !path.endsWith(".java")
@@ -102,19 +102,20 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
                 .collect(Collectors.toSet());
         for (String path : data) {
             List<String> names = strings.stream()
-                    .filter(text -> OtherFiles.names(text, path) || OtherFiles.isStem(text, path))
+                    .filter(text -> NonJavaFileRoles.names(text, path) || NonJavaFileRoles.isStem(text, path))
                     .toList();
             if (names.isEmpty() && !hasSame(path) && sharedFolders.contains(FilenameUtils.getPath(path))) {
                 strings.stream()
-                        .filter(text -> OtherFiles.leadsInto(text, path))
+                        .filter(text -> NonJavaFileRoles.leadsInto(text, path))
                         .forEach(found::add);
             } else if (hasOther(path)) {
                 found.addAll(names);
             }
         }
         for (String text : strings) {
-            List<String> meant =
-                    data.stream().filter(path -> OtherFiles.names(text, path)).toList();
+            List<String> meant = data.stream()
+                    .filter(path -> NonJavaFileRoles.names(text, path))
+                    .toList();
             if (!meant.isEmpty()
                     && meant.stream()
                             .allMatch(path ->

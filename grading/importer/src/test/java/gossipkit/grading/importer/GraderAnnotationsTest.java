@@ -39,7 +39,7 @@ class GraderAnnotationsTest {
 
     private JavacTask analysed(String onClass, String onMethod) throws IOException {
         new SampleExercise(folder).with("project/DieTest.java", TESTS.formatted(onClass, onMethod));
-        Source source = Source.read("DieTest.java", folder.resolve("project/DieTest.java"));
+        ExerciseSource source = ExerciseSource.read("DieTest.java", folder.resolve("project/DieTest.java"));
         return JavaText.analyze(List.of(source), List.of(), JavaRelease.DEFAULT)
                 .get(source)
                 .task();

@@ -6,9 +6,9 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Project;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,7 +135,7 @@ class KeptBackTest {
                 .containsAll(own)
                 .contains("src/Window.java")
                 .doesNotContain(".git/HEAD");
-        assertThat(new ProjectFolder(lab).roles()).containsEntry("src/Axles.java", Role.GIVEN);
+        assertThat(new ProjectFolder(lab).roles()).containsEntry("src/Axles.java", FileRole.GIVEN);
         assertThat(publicText(lab)).doesNotContain("907");
     }
 

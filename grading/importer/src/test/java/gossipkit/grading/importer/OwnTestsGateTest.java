@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.compiler.OwnTestsCompiler;
-import gossipkit.grading.core.imported.Linker;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.SubmissionLinker;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -107,7 +107,12 @@ class OwnTestsGateTest {
         Map<String, byte[]> tests =
                 new OwnTestsCompiler().compile(sources("Own.java", source)).classes();
         LinkedClasses subject = new LinkedClasses(
-                Linker.withFreeNames(lab, reference, tests::containsKey), List.of(), List.of(), true, 1, "en");
+                SubmissionLinker.withFreeNames(lab, reference, tests::containsKey),
+                List.of(),
+                List.of(),
+                true,
+                1,
+                "en");
         return new TestLoader(tests, subject, Optional.empty())
                 .loadClass("Own")
                 .getMethod("run")

@@ -8,9 +8,9 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class RolesTest {
                 .with("in/SecretTollTest.java", test("TollTest", "").replace("Toll", "SecretToll"))
                 .draft("");
 
-        assertThat(built(lab).roles()).containsEntry("SecretTollTest.java", Role.TESTS);
+        assertThat(built(lab).roles()).containsEntry("SecretTollTest.java", FileRole.TESTS);
     }
 
     @ParameterizedTest
@@ -95,7 +95,7 @@ class RolesTest {
                 .with("start/Toll.java", BEGUN)
                 .draft(options));
 
-        assertThat(project.roles()).containsEntry(path + ".java", Role.PRIVATE);
+        assertThat(project.roles()).containsEntry(path + ".java", FileRole.PRIVATE);
         assertThat(project.visibleText("test/TollTest.java")).contains("car").doesNotContain("agrees");
     }
 
@@ -111,19 +111,19 @@ class RolesTest {
         assertThat(built(exercise.draft("")).roles())
                 .containsAllEntriesOf(Map.of(
                         "data/cars.txt",
-                        Role.TESTS,
+                        FileRole.TESTS,
                         "data/buses.txt",
-                        Role.PRIVATE,
+                        FileRole.PRIVATE,
                         "test/Buses.java",
-                        Role.PRIVATE,
+                        FileRole.PRIVATE,
                         "test/hidden/BusTest.java",
-                        Role.PRIVATE,
+                        FileRole.PRIVATE,
                         "Task.pdf",
-                        Role.GIVEN,
+                        FileRole.GIVEN,
                         "task-solution.pdf",
-                        Role.UNUSED,
+                        FileRole.UNUSED,
                         "marks.csv",
-                        Role.UNUSED));
+                        FileRole.UNUSED));
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ class RolesTest {
                 .with("start/Toll.java", BEGUN)
                 .draft("--starter start");
 
-        assertThat(built(lab).roles()).containsEntry("src/Fee.java", Role.LEARNER);
+        assertThat(built(lab).roles()).containsEntry("src/Fee.java", FileRole.LEARNER);
     }
 
     @Test
@@ -162,7 +162,7 @@ class RolesTest {
                         "in/src/Report.java", "/** Lists each @Test. */ class Report { org.junit.runner.Result all; }")
                 .draft("");
 
-        assertThat(built(lab).roles()).containsEntry("src/Report.java", Role.UNUSED);
+        assertThat(built(lab).roles()).containsEntry("src/Report.java", FileRole.UNUSED);
     }
 
     @Test

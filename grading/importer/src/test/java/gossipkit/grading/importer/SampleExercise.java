@@ -1,7 +1,7 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.compat.OldImport;
+import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.grade.Grader;
@@ -82,10 +82,10 @@ final class SampleExercise {
     Path draft(String line) throws IOException {
         ImportOptions options = options(line);
         EarlierLab earlier = new EarlierLab(course(), "own", JavaRelease.DEFAULT);
-        Exercise exercise = new Exercise(
+        CompiledExercise exercise = new CompiledExercise(
                 new ExerciseFolder(folder.resolve("in"), options, earlier), options, earlier, JavaRelease.DEFAULT);
         Path lab = Files.createTempDirectory(folder, "draft");
-        new Draft("own", exercise, options, earlier).writeTo(lab);
+        new LabDraft("own", exercise, options, earlier).writeTo(lab);
         return lab;
     }
 
@@ -94,7 +94,7 @@ final class SampleExercise {
         with("course/course.yaml", "");
         Schemas.assertValid(course().card("own"));
         checks = CheckCatalogue.of(ProjectBuild.lab(
-                (ProjectSources) OldImport.orCurrent(course(), "own").orElseThrow(), JavaRelease.DEFAULT));
+                (ProjectSources) LegacyImportReader.orCurrent(course(), "own").orElseThrow(), JavaRelease.DEFAULT));
     }
 
     Lab lab() {

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
-import gossipkit.grading.core.compat.OldImport;
+import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
@@ -108,7 +108,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                                 kit,
                                 cache,
                                 lab -> javaOf(course).of(lab),
-                                lab -> OldImport.orCurrent(course, lab)));
+                                lab -> LegacyImportReader.orCurrent(course, lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         if (!imports) {

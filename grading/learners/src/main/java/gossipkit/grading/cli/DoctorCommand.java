@@ -19,7 +19,7 @@ final class DoctorCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         try (IsolatedSubjects sandbox = equipment.isolated().get()) {
-            Checkup checkup = new Checkup(equipment.kit(), SearchPath.ofThisProcess(), sandbox.box());
+            MachineCheckup checkup = new MachineCheckup(equipment.kit(), SearchPath.ofThisProcess(), sandbox.box());
             checkup.lines().forEach(terminal::println);
             return checkup.isReady() ? ExitStatus.OK : ExitStatus.BELOW;
         }

@@ -7,8 +7,8 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.AsItIs;
@@ -48,7 +48,7 @@ final class EarlyFailure implements Progress {
         return loaded;
     }
 
-    private void search(Origin subject) {
+    private void search(SubjectOrigin subject) {
         if (shown.isEmpty()) {
             AsItIs.resultOf(likely).first(subject).ifPresent(this::show);
         }

@@ -131,7 +131,7 @@ final class GradeCommand extends Subcommand {
         }
         show(json ? report : local, subject, AsItIs.resultOf(grader).catalogue());
         if (subject instanceof Subject.Starter && !json) {
-            terminal.print(new Starters(equipment.kit()).pointer(report));
+            terminal.print(new StarterChanges(equipment.kit()).pointer(report));
             terminal.print(item.isEmpty() ? terminal.fitted(new Debrief(lab).pointer(equipment.kit(), report)) : "");
             folder.ifPresent(files -> terminal.print("written: " + out.resolve("report.html") + "\n"));
         }

@@ -3,7 +3,7 @@ package gossipkit.grading.cli;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.sandbox.Box;
-import gossipkit.grading.core.sandbox.Container;
+import gossipkit.grading.core.sandbox.DockerContainer;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
@@ -122,7 +122,8 @@ public final class IsolationOption {
             if (!box.hidesFiles() && !given) {
                 String refusal = "no sandbox works here, so a submission could read the kit and other submissions: "
                         + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway";
-                throw new UsageError(refusal + "\n" + String.join("\n", Container.instructions(KitFolder.find())));
+                throw new UsageError(
+                        refusal + "\n" + String.join("\n", DockerContainer.instructions(KitFolder.find())));
             }
         }
     }

@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.OldPlace;
+import gossipkit.grading.compat.LegacyLocation;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.KitCommand;
@@ -116,7 +116,7 @@ public final class Kit implements Runnable {
                 Labs.java().newest().requireAvailable();
             }
             if (command != null && !(command instanceof UpgradeCommand)) {
-                OldPlace.report(folder, notice -> ErrorLine.notice(notice, err));
+                LegacyLocation.report(folder, notice -> ErrorLine.notice(notice, err));
             }
         } catch (UsageError cannotStart) {
             return ErrorLine.print(cannotStart, err);
@@ -140,7 +140,7 @@ public final class Kit implements Runnable {
                 new WatchCommand(),
                 new ReplayCommand(),
                 new SurvivorsCommand(),
-                new TestsAtHomeCommand(),
+                new LocalTestsCommand(),
                 new NodeCommand(),
                 new SimulateCommand(),
                 new UpgradeCommand(),

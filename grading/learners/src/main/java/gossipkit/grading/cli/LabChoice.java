@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.EarlierRun;
+import gossipkit.grading.compat.LegacyReplay;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -115,7 +115,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
 
     /** If the graded lab is untouched, a hint with the grade command for each lab that the learner has begun. */
     String begunInstead(Lab graded) {
-        Starters starters = new Starters(equipment.kit());
+        StarterChanges starters = new StarterChanges(equipment.kit());
         if (starters.isBegun(graded)) {
             return "";
         }
@@ -143,7 +143,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
 
     private boolean fits(Token token, Lab lab) {
         return check(lab, token.checkId())
-                .filter(check -> EarlierRun.fits(token, check))
+                .filter(check -> LegacyReplay.fits(token, check))
                 .isPresent();
     }
 
@@ -163,7 +163,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         if (labs.isEmpty()) {
             return usual();
         }
-        List<Lab> begun = prefer(labs, new Starters(equipment.kit())::isBegun);
+        List<Lab> begun = prefer(labs, new StarterChanges(equipment.kit())::isBegun);
         List<Lab> best = prefer(begun, Labs.flagship()::equals);
         Lab lab = lastGraded(best, grade -> true).orElse(best.get(0));
         if (begun.size() > 1) {

@@ -25,7 +25,9 @@ final class LabsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         if (begun) {
-            Labs.all().stream().filter(new Starters(equipment.kit())::isBegun).forEach(terminal::println);
+            Labs.all().stream()
+                    .filter(new StarterChanges(equipment.kit())::isBegun)
+                    .forEach(terminal::println);
             return ExitStatus.OK;
         }
         Labs.flagship().terms().course().ifPresent(name -> terminal.println(name + "\n"));

@@ -2,7 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.node.ChaosTrial;
 import gossipkit.grading.cluster.node.LocalCluster;
-import gossipkit.grading.cluster.node.Stranger;
+import gossipkit.grading.cluster.node.UncertifiedClient;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.ThisJava;
@@ -39,7 +39,7 @@ final class ManyNodes {
 
     /** Starts so many, and stays until it is ended; or until all that should go wrong has. */
     @SuppressWarnings("try")
-    ExitStatus start(Optional<Integer> size, Optional<Stranger> stranger)
+    ExitStatus start(Optional<Integer> size, Optional<UncertifiedClient> stranger)
             throws IOException, InterruptedException, Ungradable {
         int least = chaos ? ChaosTrial.MEMBERS_MIN : 1;
         int members = size.filter(given -> given >= least && given <= MEMBERS_MAX)

@@ -4,8 +4,8 @@ import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.node.Node;
 import gossipkit.grading.cluster.node.NodeSettings;
-import gossipkit.grading.cluster.node.Stranger;
 import gossipkit.grading.cluster.node.TypedCommands;
+import gossipkit.grading.cluster.node.UncertifiedClient;
 import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
@@ -126,7 +126,7 @@ final class NodeCommand extends Subcommand {
         }
         return clusterSize != null || chaos
                 ? new ManyNodes(terminal, equipment, subject, chaos, admission.arguments())
-                        .start(Optional.ofNullable(clusterSize), tls.map(own -> new Stranger(envelope, own)))
+                        .start(Optional.ofNullable(clusterSize), tls.map(own -> new UncertifiedClient(envelope, own)))
                 : one(settings(envelope, tls));
     }
 

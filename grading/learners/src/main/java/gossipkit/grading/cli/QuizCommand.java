@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.quiz.AnswerSheet;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import gossipkit.grading.quiz.QuizJson;
 import gossipkit.grading.quiz.QuizReport;
 import gossipkit.grading.quiz.QuizText;
@@ -62,7 +62,7 @@ final class QuizCommand extends Subcommand {
             Path sheet = Path.of(labOrFile);
             return gradeFile(AnswerSheet.labOf(sheet).map(Labs::of).orElseGet(Labs::flagship), sheet);
         }
-        Quiz quiz = quiz(labOrFile == null ? Labs.flagship() : Labs.of(labOrFile));
+        QuizFiles quiz = quiz(labOrFile == null ? Labs.flagship() : Labs.of(labOrFile));
         return QuizReport.of(quiz, quiz.sheet());
     }
 
@@ -79,8 +79,8 @@ final class QuizCommand extends Subcommand {
         return QuizReport.of(quiz(lab), sheet);
     }
 
-    private Quiz quiz(Lab lab) {
-        Quiz quiz = new Quiz(equipment.kit(), lab);
+    private QuizFiles quiz(Lab lab) {
+        QuizFiles quiz = new QuizFiles(equipment.kit(), lab);
         if (!quiz.exists()) {
             throw new UsageError("this kit has no quiz for the lab " + lab + ": there is no " + quiz.page());
         }

@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.EarlierRun;
+import gossipkit.grading.compat.LegacyReplay;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
@@ -45,7 +45,7 @@ record ReplayTarget(
         Subject subject = named.map(one -> labs.forRun(one, checkId, given))
                 .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
         requireItem(subject.lab(), checkId, run);
-        Optional<EarlierRun> earlier = EarlierRun.of(run, equipment.checks().apply(subject.lab()));
+        Optional<LegacyReplay> earlier = LegacyReplay.of(run, equipment.checks().apply(subject.lab()));
         if (earlier.isPresent()) {
             ErrorLine.notice(earlier.get().notice(), labs.err());
             ReplayTarget now = of(labs, earlier.get().run(), Optional.of(subject), ownSeed || given.isPresent());

@@ -9,9 +9,9 @@ import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioFile;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
-import gossipkit.grading.cluster.simulation.SiteKey;
-import gossipkit.grading.compat.OldPlace;
-import gossipkit.grading.compat.Strategy;
+import gossipkit.grading.cluster.simulation.SiteScenarioKeys;
+import gossipkit.grading.compat.LegacyLocation;
+import gossipkit.grading.compat.LegacyStrategy;
 import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -125,7 +125,7 @@ final class SimulateCommand extends Subcommand {
         exclude(compare && claims, "--compare or --claims");
         exclude((compare || claims) && csv, "--csv or --compare or --claims");
         exclude((compare || claims) && html != null, "--html or --compare or --claims");
-        exclude(claims && SiteKey.SITES.isIn(ScenarioOptions.said(spec)), "--sites or --claims");
+        exclude(claims && SiteScenarioKeys.SITES.isIn(ScenarioOptions.said(spec)), "--sites or --claims");
         require(write, "--write", claims, "--claims");
         require(seeds.isPresent(), "--seeds", compare || claims, "--compare or --claims");
         if (seeds.orElse(1) < 1) {
@@ -142,9 +142,9 @@ final class SimulateCommand extends Subcommand {
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
-        Optional<Strategy> named = Strategy.in(said);
+        Optional<LegacyStrategy> named = LegacyStrategy.in(said);
         Optional<Subject> running = named.map(choice::running);
-        if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
+        if (!SiteScenarioKeys.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
             terminal.notice(StrategyComparison.NOTICE);
             return simulations(choice).compareStrategies(said);
         }
@@ -165,7 +165,8 @@ final class SimulateCommand extends Subcommand {
         if (compared.isEmpty()) {
             return simulations(choice).runOnce(scenario(simulated, said), other, Optional.ofNullable(html), csv);
         }
-        String values = compared.get().isEmpty() && SiteKey.SITES.isIn(said) ? Comparison.TOPOLOGIES : compared.get();
+        String values =
+                compared.get().isEmpty() && SiteScenarioKeys.SITES.isIn(said) ? Comparison.TOPOLOGIES : compared.get();
         return simulations(choice).compare(Comparison.of(simulated, said, values), other);
     }
 
@@ -178,7 +179,7 @@ final class SimulateCommand extends Subcommand {
             return scenario;
         } catch (UsageError tooMany) {
             String where = said.stream()
-                    .filter(one -> one.key() == ScenarioKey.NODES || one.key() == SiteKey.SITES)
+                    .filter(one -> one.key() == ScenarioKey.NODES || one.key() == SiteScenarioKeys.SITES)
                     .reduce((earlier, later) -> later)
                     .map(one -> " (" + one.where() + ")")
                     .orElse("");
@@ -199,8 +200,8 @@ final class SimulateCommand extends Subcommand {
         return layers;
     }
 
-    private Simulations simulations(SubjectChoice choice) {
-        return new Simulations(terminal, choice, json, seeds);
+    private SimulateModes simulations(SubjectChoice choice) {
+        return new SimulateModes(terminal, choice, json, seeds);
     }
 
     private SubjectChoice choice() {
@@ -214,9 +215,9 @@ final class SimulateCommand extends Subcommand {
     private List<Said> said() {
         List<Said> said = new ArrayList<>();
         if (file != null) {
-            said.addAll(ScenarioFile.read(OldPlace.scenario(file, terminal::notice), Strategy.KEY));
+            said.addAll(ScenarioFile.read(LegacyLocation.scenario(file, terminal::notice), LegacyStrategy.KEY));
         }
-        strategy.ifPresent(name -> said.add(new Said(Strategy.KEY, name, "--strategy")));
+        strategy.ifPresent(name -> said.add(new Said(LegacyStrategy.KEY, name, "--strategy")));
         said.addAll(ScenarioOptions.said(spec));
         return said;
     }

@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.Strategy;
+import gossipkit.grading.compat.LegacyStrategy;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subject;
@@ -30,10 +30,10 @@ record SubjectChoice(Equipment equipment, IsolationOption isolation, Optional<Su
     }
 
     /** Whose members run a strategy: they may be of another lab than the chosen subject. */
-    Subject running(Strategy strategy) {
+    Subject running(LegacyStrategy strategy) {
         Lab lab = strategy.lab();
         return chosen.filter(one -> one.lab().equals(lab))
-                .orElseGet(() -> strategy == Strategy.SWIM ? starter(lab) : reference(lab));
+                .orElseGet(() -> strategy == LegacyStrategy.SWIM ? starter(lab) : reference(lab));
     }
 
     /** Loads it, or that one if none was chosen; uses it, and lets it go. */

@@ -77,14 +77,14 @@ final class SurvivorsCommand extends Subcommand {
     }
 
     private ExitStatus showGraded(Lab lab) {
-        List<String> all = TestsAtHome.publicMutants(lab).mutants().stream()
+        List<String> all = LocalTestRun.publicMutants(lab).mutants().stream()
                 .map(PublicMutants.Mutant::change)
                 .toList();
-        TestsAtHome tests;
+        LocalTestRun tests;
         try (ProgressLine progress = terminal.progress("tests")) {
-            tests = TestsAtHome.run(equipment, lab, TestsAtHome.SEED, progress);
+            tests = LocalTestRun.run(equipment, lab, LocalTestRun.SEED, progress);
         } catch (Ungradable why) {
-            terminal.notice(TestsAtHome.notGraded(why));
+            terminal.notice(LocalTestRun.notGraded(why));
             return ExitStatus.of(why.verdict(), false);
         }
         terminal.print(tests.warnings(terminal.paint()));
@@ -112,7 +112,7 @@ final class SurvivorsCommand extends Subcommand {
         if (Files.isDirectory(equipment.kit().ownTests(lab))) {
             String warnings;
             try (ProgressLine progress = terminal.progress("tests")) {
-                warnings = TestsAtHome.warnings(equipment, lab, progress, terminal.paint());
+                warnings = LocalTestRun.warnings(equipment, lab, progress, terminal.paint());
             }
             terminal.print(warnings.isEmpty() ? "" : "\nUnder your instructor's rules, in " + lab + ":\n" + warnings);
         }

@@ -27,7 +27,7 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
 
     /** @return empty if the file needs no change */
     static Optional<FileChange> of(Path file) throws IOException {
-        Path to = OldPlace.newPlaceOf(file).orElse(file);
+        Path to = LegacyLocation.newPlaceOf(file).orElse(file);
         boolean java = file.toString().endsWith(".java");
         boolean diff = file.toString().endsWith(".diff");
         if (to.equals(file) && !java && !diff) {
@@ -36,7 +36,8 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
         byte[] bytes = Files.readAllBytes(file);
         Charset charset = charsetOf(bytes);
         String before = new String(bytes, charset);
-        String after = java ? OldSource.upgraded(before) : diff ? OldSource.renamed(before) : before;
+        String after =
+                java ? LegacySourceRewriter.upgraded(before) : diff ? LegacySourceRewriter.renamed(before) : before;
         return Optional.of(new FileChange(file, to, charset, before, after))
                 .filter(change -> change.moves() || !after.equals(before));
     }

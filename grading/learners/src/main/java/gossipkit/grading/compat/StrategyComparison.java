@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** The deprecated {@code simulate --compare} without a value: runs every {@link Strategy} at three loss rates. */
+/** The deprecated {@code simulate --compare} without a value: runs every {@link LegacyStrategy} at three loss rates. */
 public final class StrategyComparison {
 
     /** Tells the user which options replace this form of the command. */
@@ -40,7 +40,7 @@ public final class StrategyComparison {
     /** @param said the settings for all runs; faults play no part */
     public StrategyComparison(List<Said> said, int seeds) {
         this.said = said.stream().filter(one -> !one.key().isRepeatable()).toList();
-        this.swim = Strategy.SWIM.scenario(this.said);
+        this.swim = LegacyStrategy.SWIM.scenario(this.said);
         this.seeds = seeds;
     }
 
@@ -55,7 +55,7 @@ public final class StrategyComparison {
     }
 
     public int runs() {
-        return Strategy.values().length * LOSS_PERCENT.size() * seeds;
+        return LegacyStrategy.values().length * LOSS_PERCENT.size() * seeds;
     }
 
     /**
@@ -68,7 +68,7 @@ public final class StrategyComparison {
         Series series = new Series(subjects, swim.settings().members(), seeds, done);
         List<ComparedRow> all = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
-        for (Strategy strategy : Strategy.values()) {
+        for (LegacyStrategy strategy : LegacyStrategy.values()) {
             List<Coverage> coverage = new ArrayList<>();
             for (int loss : LOSS_PERCENT) {
                 Said lost = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
@@ -110,21 +110,22 @@ public final class StrategyComparison {
 
     private record Coverage(int lossPercent, int completeRuns, Distribution percent) {}
 
-    private static Row row(Strategy strategy, ComparedRow figures, List<ClusterRun> runs, List<Coverage> coverage) {
+    private static Row row(
+            LegacyStrategy strategy, ComparedRow figures, List<ClusterRun> runs, List<Coverage> coverage) {
         Distribution copies = Distribution.of(runs.stream().mapToDouble(run -> copies(strategy, run)));
         Distribution redundancy = Distribution.of(runs.stream().mapToDouble(run -> redundancy(strategy, run)));
         return new Row(strategy.label(), figures, copies, redundancy, coverage);
     }
 
     /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
-    private static double copies(Strategy strategy, ClusterRun run) {
-        return strategy == Strategy.SWIM
+    private static double copies(LegacyStrategy strategy, ClusterRun run) {
+        return strategy == LegacyStrategy.SWIM
                 ? Double.POSITIVE_INFINITY
                 : run.counts().traffic().count("Push");
     }
 
     /** The copies that told nobody anything new, per member. */
-    private static double redundancy(Strategy strategy, ClusterRun run) {
+    private static double redundancy(LegacyStrategy strategy, ClusterRun run) {
         int members = run.members().size();
         double told = Math.max(0, members * run.percentInformed() / PERCENT - 1);
         return (copies(strategy, run) - told) / members;

@@ -3,7 +3,7 @@ package gossipkit.grading.debug;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Replay;
-import gossipkit.grading.core.imported.ImportedCalls;
+import gossipkit.grading.core.imported.ImportedCallTracer;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
@@ -13,7 +13,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
@@ -27,12 +27,12 @@ public final class DebuggedRun {
 
     static final String ANNOUNCEMENT = "  The debugger will stop in ";
 
-    private final Origin.Loader loader;
+    private final SubjectOrigin.Loader loader;
     private final CompiledSubject compiled;
     private final Replay replay;
     private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
 
-    DebuggedRun(Origin.Loader loader, CompiledSubject plain, CheckCatalogue checks) {
+    DebuggedRun(SubjectOrigin.Loader loader, CompiledSubject plain, CheckCatalogue checks) {
         this.loader = loader;
         compiled = StopPoints.in(plain);
         replay = new Replay(checks, killSwitch);
@@ -88,7 +88,7 @@ public final class DebuggedRun {
             try (discarded) {
                 result = replay.run(loaded, token);
             }
-            ImportedCalls calls = new ImportedCalls(loaded, killSwitch);
+            ImportedCallTracer calls = new ImportedCallTracer(loaded, killSwitch);
             CheckAnswer.Trace trace = calls.trace(result);
             if (trace.calls() == 0) {
                 System.out.println(

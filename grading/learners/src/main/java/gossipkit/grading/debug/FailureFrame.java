@@ -8,7 +8,7 @@ import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Comparator;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class FailureFrame {
     private FailureFrame() {}
 
     /** The line that threw, or else the start of the failing call. If that is unknown, the first code of the class. */
-    public static Optional<StackTraceElement> of(CheckReport check, Origin subject, CheckCatalogue checks)
+    public static Optional<StackTraceElement> of(CheckReport check, SubjectOrigin subject, CheckCatalogue checks)
             throws Ungradable {
         CompiledSubject compiled = subject.compiled();
         Optional<Place> threw =
@@ -36,8 +36,8 @@ public final class FailureFrame {
                 .min(Comparator.comparing(StackTraceElement::getLineNumber)));
     }
 
-    private static Optional<StackTraceElement> failingCall(CheckReport check, Origin subject, CheckCatalogue checks)
-            throws Ungradable {
+    private static Optional<StackTraceElement> failingCall(
+            CheckReport check, SubjectOrigin subject, CheckCatalogue checks) throws Ungradable {
         boolean mayHang =
                 check.outcome() == Outcome.TIMED_OUT && check.diagram().isEmpty();
         if (check.replay().isEmpty() || mayHang) {

@@ -1,7 +1,7 @@
 package gossipkit.grading.junit;
 
 import gossipkit.grading.cli.LastGrades;
-import gossipkit.grading.cli.Starters;
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
@@ -19,8 +19,8 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.debug.FailureFrame;
 import gossipkit.grading.report.text.FailureText;
@@ -75,7 +75,7 @@ public final class ItemTests {
     private final LastGrades lastGrades;
     private final SortedMap<CheckInfo, CheckReport> red;
     private final Set<CheckInfo> green = new HashSet<>();
-    private Optional<Origin> compiled = Optional.empty();
+    private Optional<SubjectOrigin> compiled = Optional.empty();
     private final Set<Item> failedTasks = new HashSet<>();
     private Optional<GradeReport> lastStep = Optional.empty();
     private Optional<GradeReport> refusal = Optional.empty();
@@ -112,7 +112,7 @@ public final class ItemTests {
 
     private static Stream<DynamicTest> of(Lab lab, Item item) {
         Subjects subjects = new Subjects();
-        Starters starters = new Starters(subjects.kit());
+        StarterChanges starters = new StarterChanges(subjects.kit());
         if (System.getProperty(CHOSEN_TESTS) == null && !OF_THIS_RUN.containsKey(lab.id()) && !starters.isBegun(lab)) {
             boolean fails = Labs.all().stream().noneMatch(starters::isBegun) && !HAS_FAILED.getAndSet(true);
             boolean labIsClear = !isWholeMavenRun() || Labs.all().size() == 1;

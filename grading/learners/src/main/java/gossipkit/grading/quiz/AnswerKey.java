@@ -48,7 +48,7 @@ public record AnswerKey(List<Answer> answers) {
      *
      * @throws GraderFault if it cannot be read, or is not the key to these questions
      */
-    public static AnswerKey read(Quiz quiz, List<Question> questions) {
+    public static AnswerKey read(QuizFiles quiz, List<Question> questions) {
         AnswerKey key = new AnswerKey(Stream.of(quiz.learnersKey(), quiz.instructorsKey())
                 .filter(Files::exists)
                 .flatMap(file -> read(file).answers().stream())

@@ -42,7 +42,7 @@ public record QuizReport(Lab lab, List<Entry> entries) {
      * @throws gossipkit.grading.core.base.GraderFault if quiz or key are not as they must be
      * @throws gossipkit.grading.core.base.UsageError if it is not a file of answers
      */
-    public static QuizReport of(Quiz quiz, Path answers) {
+    public static QuizReport of(QuizFiles quiz, Path answers) {
         List<Question> questions = QuizPage.read(quiz.page());
         AnswerKey key = AnswerKey.read(quiz, questions);
         Map<Integer, String> letters = AnswerSheet.read(answers, questions);

@@ -94,7 +94,7 @@ record Screen(String subject, Paint paint) {
         return standing.shown().filter(check -> grades.refusal().isEmpty()).flatMap(check -> {
             List<String> head =
                     wrapped(joined(List.of(title(standing) + position(standing, check)), score(grades)), columns);
-            return new TightFailure(check, standing.hints(), paint, columns)
+            return new CompactFailureView(check, standing.hints(), paint, columns)
                     .lines(room - head.size())
                     .map(failure -> joined(head, failure));
         });

@@ -105,7 +105,7 @@ class LabChoiceTest {
         String starter = Files.readString(folder.source(RUMOUR), StandardCharsets.ISO_8859_1)
                 .replaceAll("\\s", "");
         Files.writeString(
-                folder.kit().root().resolve(Starters.FILE),
+                folder.kit().root().resolve(StarterChanges.FILE),
                 "rumour=" + new Sha256().add(starter).hex());
         assertThat(folder.run("labs --begun").ending(0)).isEmpty();
 
@@ -133,7 +133,7 @@ class LabChoiceTest {
     void otherLineEndsDoNotBeginALab() throws IOException {
         folder.edit(RUMOUR, "\n", "\r\n");
 
-        assertThat(Labs.all()).noneMatch(new Starters(folder.kit())::isBegun);
+        assertThat(Labs.all()).noneMatch(new StarterChanges(folder.kit())::isBegun);
     }
 
     @Test
@@ -141,14 +141,16 @@ class LabChoiceTest {
         Path file = folder.kit().exercise(RUMOUR).resolve("RumourProtocol.java");
         Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
 
-        assertThat(Labs.all()).noneMatch(new Starters(folder.kit())::isBegun);
+        assertThat(Labs.all()).noneMatch(new StarterChanges(folder.kit())::isBegun);
     }
 
     @Test
     void withoutChecksumsALabIsBegunWhenItsFirstStubsAreGone() throws IOException {
-        Files.delete(folder.kit().root().resolve(Starters.FILE));
+        Files.delete(folder.kit().root().resolve(StarterChanges.FILE));
         folder.answerNothing();
 
-        assertThat(Labs.all()).filteredOn(new Starters(folder.kit())::isBegun).containsExactly(RUMOUR);
+        assertThat(Labs.all())
+                .filteredOn(new StarterChanges(folder.kit())::isBegun)
+                .containsExactly(RUMOUR);
     }
 }

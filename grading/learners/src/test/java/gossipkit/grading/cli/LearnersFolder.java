@@ -34,7 +34,7 @@ final class LearnersFolder {
             Files.copy(Checkout.KIT.exercise(lab).resolve(lab.exercise().file()), source(lab));
         }
         Files.createDirectories(root.resolve("grading"));
-        Files.writeString(root.resolve(Starters.FILE), new Starters(kit).checksums(Labs.all(), Map.of()));
+        Files.writeString(root.resolve(StarterChanges.FILE), new StarterChanges(kit).checksums(Labs.all(), Map.of()));
     }
 
     KitFolder kit() {

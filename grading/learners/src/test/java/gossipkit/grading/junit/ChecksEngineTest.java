@@ -2,7 +2,7 @@ package gossipkit.grading.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.remote.testrunner.Engines;
+import gossipkit.grading.remote.testrunner.TestEngines;
 import gossipkit.tests.Subject;
 import gossipkit.tests.swim.AutoTuneChecks;
 import gossipkit.tests.swim.BootstrapChecks;
@@ -66,7 +66,8 @@ class ChecksEngineTest {
         Subject.bind(null, 1);
         SummaryGeneratingListener editor = new SummaryGeneratingListener();
 
-        Engines.SHARED.execute("jqwik", List.of(DiscoverySelectors.selectClass(ClassicMistakeChecks.class)), editor);
+        TestEngines.SHARED.execute(
+                "jqwik", List.of(DiscoverySelectors.selectClass(ClassicMistakeChecks.class)), editor);
 
         assertThat(failures(editor.getSummary()))
                 .anySatisfy(

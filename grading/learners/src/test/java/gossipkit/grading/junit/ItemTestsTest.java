@@ -16,9 +16,9 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
@@ -148,16 +148,17 @@ class ItemTestsTest {
 
     @Test
     void aLaterTaskNeitherCompilesNorPlaysTheHistoriesAgain() throws Ungradable {
-        Origin plain = known("solution").origin().orElseThrow();
+        SubjectOrigin plain = known("solution").origin().orElseThrow();
         AtomicInteger compilations = new AtomicInteger();
         AtomicInteger members = new AtomicInteger();
-        Origin.Loader counting = classes -> plain.loader().load(classes).wrapped((instances, part) -> arguments -> {
-            members.incrementAndGet();
-            return instances.make(arguments);
-        });
+        SubjectOrigin.Loader counting =
+                classes -> plain.loader().load(classes).wrapped((instances, part) -> arguments -> {
+                    members.incrementAndGet();
+                    return instances.make(arguments);
+                });
         ItemTests tests = testsOf(subject -> {
             compilations.incrementAndGet();
-            return LoadedSubject.from(new Origin(plain.sources(), plain.compiled(), counting));
+            return LoadedSubject.from(new SubjectOrigin(plain.sources(), plain.compiled(), counting));
         });
         outcomes(tests, "bootstrap", false);
         members.set(0);

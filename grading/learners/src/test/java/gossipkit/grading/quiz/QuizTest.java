@@ -50,13 +50,13 @@ class QuizTest {
     @TempDir
     Path root;
 
-    private Quiz quiz;
+    private QuizFiles quiz;
 
     @BeforeEach
     void prepare() throws IOException {
         Files.createDirectories(root.resolve("exercise/swim"));
         Files.createDirectories(root.resolve("solution"));
-        quiz = new Quiz(new KitFolder(root), Labs.flagship());
+        quiz = new QuizFiles(new KitFolder(root), Labs.flagship());
         Files.writeString(quiz.page(), PAGE);
         Files.writeString(quiz.instructorsKey(), KEY);
     }

@@ -5,9 +5,9 @@ import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.Chunk;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.Origin;
-import gossipkit.grading.core.suspects.Listing;
-import gossipkit.grading.core.suspects.Probes;
+import gossipkit.grading.core.submission.SubjectOrigin;
+import gossipkit.grading.core.suspects.ProbedSubject;
+import gossipkit.grading.core.suspects.SourceListing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,12 +33,13 @@ final class ChangedLines {
     private ChangedLines() {}
 
     /** @param reference the text of each file, by its name */
-    static Set<Place> of(Map<String, String> reference, Origin mutant) {
+    static Set<Place> of(Map<String, String> reference, SubjectOrigin mutant) {
         Map<String, String> files = mutant.sources().files();
         CompiledSubject classes = mutant.compiled().bonus().usable().orElse(mutant.compiled());
-        Set<Place> probed = Set.copyOf(
-                Probes.in(classes, files.keySet()).map(Probes::places).orElse(List.of()));
-        Listing listing = new Listing(files);
+        Set<Place> probed = Set.copyOf(ProbedSubject.in(classes, files.keySet())
+                .map(ProbedSubject::places)
+                .orElse(List.of()));
+        SourceListing listing = new SourceListing(files);
         return of(reference, files, place -> probed.contains(place) && listing.hasCode(place));
     }
 

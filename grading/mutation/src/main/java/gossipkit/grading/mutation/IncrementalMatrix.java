@@ -69,7 +69,7 @@ public final class IncrementalMatrix {
     }
 
     /** Where the result of each mutant with each seed comes from, such as the record or the cache. */
-    public List<Origin> origins() {
+    public List<ResultOrigin> origins() {
         return rows.stream().map(row -> row.origin).toList();
     }
 
@@ -94,7 +94,7 @@ public final class IncrementalMatrix {
         private final FailureRecord cache;
         private final List<CheckInfo> unrecorded;
         private MutantFailures known = MutantFailures.NONE;
-        private Origin origin = Origin.NOW;
+        private ResultOrigin origin = ResultOrigin.NOW;
         private boolean complete;
 
         Row(KnownMutant mutant, long seed, FailureRecord cache) {
@@ -106,15 +106,15 @@ public final class IncrementalMatrix {
                     .toList();
             Optional<MutantFailures> recorded = seed == FailureRecord.SEED ? committed.find(mutant) : Optional.empty();
             if (recorded.isPresent() && unrecorded.isEmpty()) {
-                completeWith(recorded.get(), Origin.RECORD);
+                completeWith(recorded.get(), ResultOrigin.RECORD);
             } else if (recorded.flatMap(MutantFailures::first).isPresent()) {
                 // The record has a failure, so only the course's checks are missing. A recorded survivor needs the full
                 // grade of the next branch, since a course's check may be its first failure.
                 known = recorded.get();
-                origin = Origin.RECORD_AND_NOW;
-                cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, Origin.RECORD_AND_CACHE));
+                origin = ResultOrigin.RECORD_AND_NOW;
+                cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, ResultOrigin.RECORD_AND_CACHE));
             } else {
-                cache.find(mutant).ifPresent(found -> completeWith(found, Origin.CACHE));
+                cache.find(mutant).ifPresent(found -> completeWith(found, ResultOrigin.CACHE));
             }
         }
 
@@ -127,7 +127,7 @@ public final class IncrementalMatrix {
             List<CheckInfo> killers = Stream.concat(earlierKillers.of(mutant).stream(), unrecorded.stream())
                     .distinct()
                     .toList();
-            if (killers.isEmpty() || origin == Origin.RECORD_AND_NOW) {
+            if (killers.isEmpty() || origin == ResultOrigin.RECORD_AND_NOW) {
                 queueRest(queue);
             } else {
                 queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> known = found);
@@ -135,7 +135,7 @@ public final class IncrementalMatrix {
         }
 
         void queueRest(MutantQueue queue) {
-            if (origin == Origin.RECORD_AND_NOW) {
+            if (origin == ResultOrigin.RECORD_AND_NOW) {
                 queue.add(Kind.EACH_CHECK, mutant, seed, unrecorded, found -> {
                     cache.put(mutant, unrecorded, found);
                     addToRecorded(found, origin);
@@ -149,11 +149,11 @@ public final class IncrementalMatrix {
             }
         }
 
-        private void addToRecorded(MutantFailures found, Origin from) {
+        private void addToRecorded(MutantFailures found, ResultOrigin from) {
             completeWith(known.plus(found, run.catalogue()), from);
         }
 
-        private void completeWith(MutantFailures found, Origin from) {
+        private void completeWith(MutantFailures found, ResultOrigin from) {
             known = found;
             origin = from;
             complete = true;

@@ -1,7 +1,7 @@
 package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
@@ -64,7 +64,7 @@ final class PitCache {
     }
 
     private static String text(PitTarget target) {
-        return SourceCode.hash(target.sources().files());
+        return SourceNormalizer.hash(target.sources().files());
     }
 
     private ResultStore store(PitTarget target) {

@@ -105,7 +105,7 @@ public final class PitLookup {
                     .filter(target -> !isCurrent(target, checks))
                     .forEach(targets::add);
         }
-        new PitParts(new Subjects(kit), targets, cache::put).run(progress);
+        new PitJobSplitter(new Subjects(kit), targets, cache::put).run(progress);
         targets.stream().map(cache::file).forEach(writtenNow::add);
     }
 
@@ -122,7 +122,7 @@ public final class PitLookup {
         boolean isNamed = about(target, named).isPresent();
         Optional<PitResults> cached = isNamed ? Optional.empty() : cache.find(target);
         if (cached.isPresent()) {
-            Origin origin = writtenNow.contains(cache.file(target)) ? Origin.NOW : Origin.CACHE;
+            ResultOrigin origin = writtenNow.contains(cache.file(target)) ? ResultOrigin.NOW : ResultOrigin.CACHE;
             return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
         }
         Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
@@ -131,7 +131,7 @@ public final class PitLookup {
                 || about(target, ofMaven.stream().toList())
                         .filter(xml -> ifCurrent(xml, target, checks).isEmpty())
                         .isPresent();
-        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
+        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), ResultOrigin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 

@@ -22,9 +22,9 @@ public record PitOutcome(
         boolean stale,
         Optional<PitTarget> target,
         List<ExclusionProblem> problems,
-        List<Origin> origins) {
+        List<ResultOrigin> origins) {
 
-    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, Origin origin) {
+    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, ResultOrigin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
         List<ExclusionProblem> problems = exclusions.problems(target.exclusionsFile(), results.survivors());
         return new PitOutcome(
@@ -45,7 +45,7 @@ public record PitOutcome(
         if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
             return missing(name, parts.stream().anyMatch(PitOutcome::stale));
         }
-        List<Origin> origins =
+        List<ResultOrigin> origins =
                 parts.stream().flatMap(part -> part.origins().stream()).toList();
         List<PitMutation> all = parts.stream().flatMap(PitOutcome::mutations).toList();
         return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins);

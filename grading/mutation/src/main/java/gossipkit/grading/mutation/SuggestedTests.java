@@ -4,16 +4,16 @@ import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.Failure;
-import gossipkit.grading.core.result.Mismatch;
+import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.core.suspects.Probes;
-import gossipkit.grading.importer.suggest.Cohort;
-import gossipkit.grading.importer.suggest.Suggester;
+import gossipkit.grading.core.suspects.ProbedSubject;
+import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.importer.suggest.Suggestion;
-import gossipkit.grading.importer.suggest.Suggestions;
+import gossipkit.grading.importer.suggest.SuggestionResult;
+import gossipkit.grading.importer.suggest.TestSuggester;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,12 +25,13 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Runs the {@link Suggester} on PIT's survivors in an imported lab, and holds the result for the mutation report.
+ * Runs the {@link TestSuggester} on PIT's survivors in an imported lab, and holds the result for the mutation report.
  *
  * @param before PIT's results on the reference, with the lab's own tests
  * @param survivors the mutants that the search was given, in the order of their indexes
  */
-public record SuggestedTests(Suggestions found, PitResults before, List<PitMutation> survivors, Cohort cohort) {
+public record SuggestedTests(
+        SuggestionResult found, PitResults before, List<PitMutation> survivors, ComparedSubmissions cohort) {
 
     /** The folder with the tests, beside the report's page. */
     public static final String FOLDER = "suggested";
@@ -41,28 +42,29 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
      * @param progress receives status messages
      */
     public static SuggestedTests search(
-            CheckCatalogue checks, PitFindings pit, Cohort cohort, long seed, Consumer<String> progress) {
+            CheckCatalogue checks, PitFindings pit, ComparedSubmissions cohort, long seed, Consumer<String> progress) {
         PitTarget target = pit.reference().target().orElseThrow();
         PitResults results = pit.reference().results().orElseThrow();
         CompiledSubject reference = compiled(target);
         PitMutants all = new PitMutants(reference);
         List<PitMutation> survivors = new ArrayList<>();
-        List<Suggester.Mutant> mutants = new ArrayList<>();
+        List<TestSuggester.Mutant> mutants = new ArrayList<>();
         for (int number = 0; number < results.mutations().size(); number++) {
             PitMutation mutation = results.mutations().get(number);
             if (mutation.survived() && !mutation.leavesDenominator()) {
                 survivors.add(mutation);
-                mutants.add(
-                        new Suggester.Mutant(all.mutant(number), new Failure.Place(mutation.file(), mutation.line())));
+                mutants.add(new TestSuggester.Mutant(
+                        all.mutant(number), new Failure.Place(mutation.file(), mutation.line())));
             }
         }
-        Probes probed = Probes.in(reference, target.sources().files().keySet())
-                .orElse(new Probes(reference, List.of(), Map.of()));
+        ProbedSubject probed = ProbedSubject.in(
+                        reference, target.sources().files().keySet())
+                .orElse(new ProbedSubject(reference, List.of(), Map.of()));
         List<CompiledSubject> variants = pit.variants().stream()
                 .flatMap(variant -> variant.target().stream())
                 .map(SuggestedTests::compiled)
                 .toList();
-        try (Suggester suggester = new Suggester(checks, reference, progress)) {
+        try (TestSuggester suggester = new TestSuggester(checks, reference, progress)) {
             return new SuggestedTests(
                     suggester.suggest(probed, variants, mutants, cohort, seed), results, survivors, cohort);
         } catch (HostGone gone) {
@@ -83,7 +85,7 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
                 .map(test -> new Witness.Run(
                         test.calls(),
                         "",
-                        Optional.of(Mismatch.of(
+                        Optional.of(ValueMismatch.of(
                                 test.expected(), test.text(test.mutants().get(index)))),
                         Optional.of(test.source()),
                         ""));
@@ -119,7 +121,7 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
                         + (excluded == 0 ? "" : " (" + excluded + " more excluded, and not tried)"));
         facts.put("PIT's score without them", score.toString());
         facts.put("PIT's score with them", new Score(score.killed() + killed, score.of()).toString());
-        if (!cohort.equals(Cohort.NONE)) {
+        if (!cohort.equals(ComparedSubmissions.NONE)) {
             facts.put(
                     "submissions that fail one",
                     found.exposed() + " of " + cohort.fullMarks().size() + " with full marks"

@@ -52,7 +52,7 @@ class PitLookupTest {
         assertThat(seal).extracting(PitMutation::file).contains("Gate.java").doesNotContain("VersionedRegister.java");
         assertThat(seal).flatExtracting(PitMutation::killedBy).contains("forged.the-forged-farewell");
         assertThat(seal).filteredOn(PitMutation::survived).isNotEmpty().noneMatch(PitMutation::isOpen);
-        assertThat(reference("seal").origins()).containsOnly(Origin.PIT_FILE);
+        assertThat(reference("seal").origins()).containsOnly(ResultOrigin.PIT_FILE);
         assertThat(reference("sets").text()).isEqualTo("not run");
         assertThat(find("seal").variantsText()).isEqualTo("not run");
     }
@@ -121,13 +121,13 @@ class PitLookupTest {
     @Tag("exhaustive")
     void keptResultsOutlastACommentButNotAChangeOfTheCode() throws IOException {
         removeVariants(0);
-        assertThat(update().reference().origins()).containsOnly(Origin.NOW);
+        assertThat(update().reference().origins()).containsOnly(ResultOrigin.NOW);
         int line = firstLineOfRegister();
         String source = Files.readString(folder.resolve(REGISTER));
         progress.clear();
 
         copy.write(REGISTER, "// one more line\n" + source, KitCopy.EDITED);
-        assertThat(update().reference().origins()).containsOnly(Origin.CACHE);
+        assertThat(update().reference().origins()).containsOnly(ResultOrigin.CACHE);
 
         assertThat(progress).isEmpty();
         assertThat(firstLineOfRegister()).isEqualTo(line + 1);

@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.report.Difference;
 import gossipkit.grading.mutation.report.InstructorReport;
-import gossipkit.grading.mutation.report.Provenance;
+import gossipkit.grading.mutation.report.ReportProvenance;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class SmallReport {
     }
 
     public static PitOutcome ofReference(PitResults results, EquivalentMutations exclusions) {
-        return PitOutcome.current(target(true, "solution"), results, exclusions, Origin.CACHE);
+        return PitOutcome.current(target(true, "solution"), results, exclusions, ResultOrigin.CACHE);
     }
 
     public static EquivalentMutations exclusions(String... lines) {
@@ -55,7 +55,7 @@ public final class SmallReport {
                 false,
                 Optional.of(target(false, name)),
                 List.of(),
-                List.of(Origin.NOW));
+                List.of(ResultOrigin.NOW));
     }
 
     private static PitTarget target(boolean isReference, String name) {
@@ -97,10 +97,10 @@ public final class SmallReport {
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
                 List.of(new ExplainedMutant(second, new MutantVerdict(Optional.empty(), Optional.empty()))),
-                new Provenance(
-                        List.of(Origin.RECORD, Origin.NOW),
-                        List.of(Origin.NOW),
-                        Origin.CACHE,
+                new ReportProvenance(
+                        List.of(ResultOrigin.RECORD, ResultOrigin.NOW),
+                        List.of(ResultOrigin.NOW),
+                        ResultOrigin.CACHE,
                         Path.of("home/mutation/swim")),
                 new PitFindings(pit(), List.of()),
                 sources(SOURCE),

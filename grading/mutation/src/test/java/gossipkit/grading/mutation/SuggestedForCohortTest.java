@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.importer.suggest.Suggestion;
-import gossipkit.grading.importer.suggest.Suggestions;
+import gossipkit.grading.importer.suggest.SuggestionResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +127,7 @@ class SuggestedForCohortTest {
         String shop = "class Shop { static List<Integer> all(int price) { return List.of(price); } }";
         WeakLab lenient = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("new Shop().all(3);"));
 
-        Suggestions found = lenient.suggest(
+        SuggestionResult found = lenient.suggest(
                         Map.of("ada", shop.replace("static", ""), "bo", shop.replace("List", "Set")))
                 .found();
 
@@ -144,7 +144,7 @@ class SuggestedForCohortTest {
                 "same", SHOP,
                 "wrong", SHOP.replace("add(price)", "add(price == 10 ? 0 : price)"));
 
-        Suggestions found = lab.suggest(cohort).found();
+        SuggestionResult found = lab.suggest(cohort).found();
 
         assertThat(found.exposed()).isEqualTo(4);
         assertThat(found.incomplete()).containsOnlyKeys("endless", "exits", "greedy");

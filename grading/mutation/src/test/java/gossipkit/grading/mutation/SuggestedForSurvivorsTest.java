@@ -2,7 +2,7 @@ package gossipkit.grading.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.importer.suggest.Suggestions;
+import gossipkit.grading.importer.suggest.SuggestionResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +129,7 @@ class SuggestedForSurvivorsTest {
         String calls =
                 "Shop.ticket(); Shop.lucky(); Shop.year(); Shop.any(); Shop.address(); Shop.apply(() -> 1); Shop.waiting();";
 
-        Suggestions found = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted(calls))
+        SuggestionResult found = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted(calls))
                 .suggest(Map.of())
                 .found();
 

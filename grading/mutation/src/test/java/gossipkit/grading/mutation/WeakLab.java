@@ -12,7 +12,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.importer.PlainJunit;
-import gossipkit.grading.importer.suggest.Cohort;
+import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.importer.suggest.Suggestion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ final class WeakLab {
                         new PitTarget(true, reference, folder),
                         results,
                         EquivalentMutations.parse(List.of(), ""),
-                        Origin.NOW),
+                        ResultOrigin.NOW),
                 List.of());
     }
 
@@ -92,7 +92,7 @@ final class WeakLab {
                         List.of()))
                 .toList();
         return SuggestedTests.search(
-                checks, new PitFindings(pit.reference(), correct), new Cohort(cohort, 0), 1, step -> {});
+                checks, new PitFindings(pit.reference(), correct), new ComparedSubmissions(cohort, 0), 1, step -> {});
     }
 
     /** The numbers, from 0, of the suggested tests that fail on that code under javac and JUnit. */

@@ -11,7 +11,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.quiz.AnswerKey;
 import gossipkit.grading.quiz.AnswerSheet;
 import gossipkit.grading.quiz.Question;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import gossipkit.grading.quiz.QuizPage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,7 +32,7 @@ class KitQuizTest {
     private static final int QUESTIONS = 15;
     private static final int SAME_LETTER_MAX = 6;
 
-    private final Quiz quiz = new Quiz(KitFolder.find(), Labs.flagship());
+    private final QuizFiles quiz = new QuizFiles(KitFolder.find(), Labs.flagship());
     private final List<Question> questions = QuizPage.read(quiz.page());
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -118,7 +118,7 @@ class KitQuizTest {
     void inALearnersKitTheStatusSaysWhetherAllIsAnswered() throws IOException {
         Files.createDirectories(folder.resolve("grading"));
         Files.createDirectories(folder.resolve("exercise/swim"));
-        Quiz learners = new Quiz(new KitFolder(folder), quiz.lab());
+        QuizFiles learners = new QuizFiles(new KitFolder(folder), quiz.lab());
         Files.copy(quiz.page(), learners.page());
         Files.copy(quiz.sheet(), learners.sheet());
         Files.copy(quiz.learnersKey(), learners.learnersKey());

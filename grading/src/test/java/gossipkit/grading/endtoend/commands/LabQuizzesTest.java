@@ -7,7 +7,7 @@ import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.quiz.AnswerKey;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import gossipkit.grading.quiz.QuizPage;
 import gossipkit.grading.report.Schemas;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class LabQuizzesTest {
     @Test
     void aSheetIsGradedByTheQuizOfItsOwnLab() throws IOException {
         Lab sets = Labs.of("sets");
-        Path sheet = solved(new Quiz(Checkout.KIT, sets));
+        Path sheet = solved(new QuizFiles(Checkout.KIT, sets));
 
         assertThat(KitRun.of("quiz", sheet).ending(0)).contains("quiz, lab sets", "score 5 of 5");
         String json = KitRun.of("quiz", sets, sheet, "--json").ending(0);
@@ -46,7 +46,7 @@ class LabQuizzesTest {
         assertThat(KitRun.of("quiz", "rumor").ending(2)).contains("no lab \"rumor\"", "rumour");
     }
 
-    private Path solved(Quiz quiz) throws IOException {
+    private Path solved(QuizFiles quiz) throws IOException {
         String sheet = Files.readString(quiz.sheet());
         for (AnswerKey.Answer answer :
                 AnswerKey.read(quiz, QuizPage.read(quiz.page())).answers()) {

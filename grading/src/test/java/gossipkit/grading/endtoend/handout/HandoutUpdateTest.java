@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.cli.Starters;
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
@@ -138,14 +138,14 @@ class HandoutUpdateTest {
 
     @Test
     void aRunConfigurationAndTheChecksumOfAStarterStayAsHandedOut() throws Exception {
-        OutputFolder.writeFile(course.resolve(Starters.FILE), "swim=0abc\n");
+        OutputFolder.writeFile(course.resolve(StarterChanges.FILE), "swim=0abc\n");
         OutputFolder.writeFile(course.resolve(".vscode/launch.json"), "as handed out");
-        git(course, "add", "--force", ".vscode", Starters.FILE);
+        git(course, "add", "--force", ".vscode", StarterChanges.FILE);
         git(course, "commit", "--amend", "--no-edit");
 
         assertThat(update().kept()).contains(".vscode/launch.json");
         assertThat(course.resolve(".vscode/launch.json")).hasContent("as handed out");
-        assertThat(course.resolve(Starters.FILE)).content().contains("swim=0abc\n");
+        assertThat(course.resolve(StarterChanges.FILE)).content().contains("swim=0abc\n");
     }
 
     @Test
@@ -156,7 +156,10 @@ class HandoutUpdateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({Starters.FILE + ", %s=0abc", "README.md, [class](exercise/src/main/java/gossipkit/exercise/%s/A.java)"})
+    @CsvSource({
+        StarterChanges.FILE + ", %s=0abc",
+        "README.md, [class](exercise/src/main/java/gossipkit/exercise/%s/A.java)"
+    })
     void labsKeepTheOrderOfTheirChecksumsOrElseOfTheLinksToTheirStarters(String file, String line) throws Exception {
         OutputFolder.writeFile(course.resolve("exercise/src/main/java/gossipkit/exercise/versions/A.java"), "");
         OutputFolder.writeFile(course.resolve(file), line.formatted("versions") + "\n" + line.formatted("swim"));

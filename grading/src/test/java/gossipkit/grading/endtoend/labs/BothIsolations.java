@@ -14,7 +14,7 @@ import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.JsonReport;
@@ -47,8 +47,8 @@ final class BothIsolations implements AutoCloseable {
         Optional<Item> item = itemId.map(id -> sources.lab().item(id).orElseThrow());
         Grader grader = new Grader(CheckCatalogue.of(sources.lab()), SuiteSettings.explaining());
         CompiledSubject compiled = home.compileTogether(sources);
-        try (LoadedSubject here = LoadedSubject.from(new Origin(sources, compiled, home::load));
-                LoadedSubject there = LoadedSubject.from(new Origin(sources, compiled, batch::load))) {
+        try (LoadedSubject here = LoadedSubject.from(new SubjectOrigin(sources, compiled, home::load));
+                LoadedSubject there = LoadedSubject.from(new SubjectOrigin(sources, compiled, batch::load))) {
             GradeReport report = grader.grade(here, SEED, item);
             GradeReport isolated = grader.grade(there, SEED, item).withIsolation(Isolation.NONE);
             assertThat(JsonReport.of(isolated)).isEqualTo(JsonReport.of(report));

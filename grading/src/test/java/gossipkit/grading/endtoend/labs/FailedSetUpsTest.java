@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
-import gossipkit.mutants.Diffs;
+import gossipkit.mutants.ReferenceDiffs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +137,9 @@ class FailedSetUpsTest {
         Lab swim = Labs.of("swim");
         String diff = Files.readString(EDITS.resolve("swim/" + edit + ".diff"));
         return subjects.load(new SubjectSources(
-                edit, swim, Diffs.apply(diff, subjects.reference(swim).sources().files())));
+                edit,
+                swim,
+                ReferenceDiffs.apply(diff, subjects.reference(swim).sources().files())));
     }
 
     private LoadedSubject edited(Lab lab, String edit) throws IOException, Ungradable {

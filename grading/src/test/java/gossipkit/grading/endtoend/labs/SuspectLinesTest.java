@@ -15,7 +15,7 @@ import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.platform.ReportFiles;
@@ -171,7 +171,7 @@ class SuspectLinesTest {
 
     private static LoadedSubject withoutCopy(SubjectSources sources, RuntimeException thrown) throws Ungradable {
         CompiledSubject compiled = SUBJECTS.compile(sources);
-        return LoadedSubject.from(new Origin(sources, compiled, classes -> {
+        return LoadedSubject.from(new SubjectOrigin(sources, compiled, classes -> {
             if (classes != compiled) {
                 throw thrown;
             }

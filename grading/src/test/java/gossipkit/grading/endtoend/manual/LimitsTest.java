@@ -3,7 +3,7 @@ package gossipkit.grading.endtoend.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.KillSwitch;
-import gossipkit.grading.core.submission.Hangs;
+import gossipkit.grading.core.submission.HangCounter;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.wire.Lists;
 import java.io.IOException;
@@ -19,7 +19,7 @@ class LimitsTest {
     void thePageOfLimitsHasEachLimit() throws IOException {
         assertThat(Files.readString(Path.of("../exercise/docs/GRADING.md")))
                 .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
-                .contains("for up to " + Hangs.EXCUSED_MAX)
+                .contains("for up to " + HangCounter.EXCUSED_MAX)
                 .contains("| all calls of a task | " + number(Limits.STEPS_OF_TASK) + " steps |")
                 .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
                         + Limits.COMPUTING_OF_TASK.toSeconds() + " s for a task |")

@@ -3,7 +3,7 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import gossipkit.grading.compat.OldSource;
+import gossipkit.grading.compat.LegacySourceRewriter;
 import gossipkit.grading.core.base.OutputFolder;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -67,7 +67,7 @@ class PublicTypesTest {
     private SortedMap<String, JApiCompatibility> breaks(Signature before, Signature after) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-        Path older = before.write(folder.resolve("before.jar"), OldSource::renamed);
+        Path older = before.write(folder.resolve("before.jar"), LegacySourceRewriter::renamed);
         Path newer = after.write(folder.resolve("after.jar"), UnaryOperator.identity());
         return new JarArchiveComparator(options)
                         .compare(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.compat.OldPlace;
+import gossipkit.grading.compat.LegacyLocation;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
@@ -155,7 +155,7 @@ class UpgradeTest {
 
     private List<String> notices() {
         List<String> notices = new ArrayList<>();
-        OldPlace.report(new KitFolder(kit), notices::add);
+        LegacyLocation.report(new KitFolder(kit), notices::add);
         return notices;
     }
 

@@ -8,7 +8,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.mutants.Diffs;
+import gossipkit.mutants.ReferenceDiffs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +37,8 @@ class EditedReferenceTest {
                     CodeSources.filesIn(Checkout.path(folder)).entrySet()) {
                 if (file.getKey().matches("[^/]+/" + lab + "/[^/]+\\.diff")) {
                     String diff = Files.readString(file.getValue());
-                    assertCompiles(
-                            new SubjectSources(folder + file.getKey(), lab, Diffs.apply(diff, reference.files())));
+                    assertCompiles(new SubjectSources(
+                            folder + file.getKey(), lab, ReferenceDiffs.apply(diff, reference.files())));
                 }
             }
         }

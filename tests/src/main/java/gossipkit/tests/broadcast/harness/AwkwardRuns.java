@@ -23,10 +23,11 @@ final class AwkwardRuns {
         int memory = draw.of(1, 2, 3, 4, ROOMY, ROOMY, ROOMY);
         inputs.add(Input.setting(Kind.MEMORY, memory));
         if (draw.oneIn(2)) {
-            inputs.add(Input.setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
+            inputs.add(Input.setting(Kind.ADDRESSES, draw.below(AddressMappingMember.CHOICES.size())));
         }
         int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
-        Episodes episodes = new Episodes(draw, History.DELAYS.get(delays).get(1));
+        SearchSequences episodes =
+                new SearchSequences(draw, History.DELAYS.get(delays).get(1));
         if (draw.number() % 3 == 0) {
             inputs.addAll(episodes.secondSearch(first));
         }

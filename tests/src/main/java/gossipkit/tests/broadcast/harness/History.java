@@ -53,7 +53,7 @@ public final class History {
     private final Member member;
     private final BroadcastWords words;
     private final ExpectedMember expected;
-    private final Waits waits;
+    private final TimedSendChecker waits;
     private final Set<MessageId> own = new HashSet<>();
     private Gossip ownLast = Messages.gossip(1);
 
@@ -66,15 +66,17 @@ public final class History {
         this.inputs = inputs;
         this.referee = referee;
         this.lastPeer = inputs.stream().mapToInt(Input::peer).reduce(STRANGER, Math::max);
-        this.addresses = Input.choice(Input.Kind.ADDRESSES, inputs).map(OddAddresses.CHOICES::get);
+        this.addresses = Input.choice(Input.Kind.ADDRESSES, inputs).map(AddressMappingMember.CHOICES::get);
         int[] peers = IntStream.rangeClosed(2, lastPeer == STRANGER ? STRANGER - 1 : lastPeer)
                 .toArray();
         referee.begins(1);
         this.member = new Member(
-                settings, made -> addresses.isPresent() ? new OddAddresses(made, addresses.get()) : made, peers);
+                settings,
+                made -> addresses.isPresent() ? new AddressMappingMember(made, addresses.get()) : made,
+                peers);
         this.words = member.words();
         this.expected = new ExpectedMember(settings);
-        this.waits = new Waits(
+        this.waits = new TimedSendChecker(
                 settings,
                 expected,
                 words,

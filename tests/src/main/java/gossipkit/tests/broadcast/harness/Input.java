@@ -58,7 +58,7 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
         DELAYS(1),
         /** From the start, so many messages are remembered. */
         MEMORY(1),
-        /** From the start, the peers have the addresses of {@link OddAddresses#CHOICES} at the place {@code message}. */
+        /** From the start, the peers have the addresses of {@link AddressMappingMember#CHOICES} at the place {@code message}. */
         ADDRESSES(1),
         /** A peer sends all messages from the first to that one. */
         GOSSIP_ALL(1),
@@ -182,7 +182,7 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
         }
         return switch (kind) {
             case MEMORY -> Optional.of("maxRemembered " + message);
-            case ADDRESSES -> Optional.of("the addresses " + OddAddresses.CHOICES.get(message));
+            case ADDRESSES -> Optional.of("the addresses " + AddressMappingMember.CHOICES.get(message));
             case DELAYS ->
                 Optional.of("announceDelay %s ms, graftTimeout %s ms and retryTimeout %s ms"
                         .formatted(History.DELAYS.get(message).toArray()));

@@ -93,7 +93,7 @@ public enum Credential {
     }
 
     /** Builds the certificate that the sender shows in a slot of the given origin. */
-    Certificate of(Setup setup, int sender, int origin) {
+    Certificate of(GroupSetup setup, int sender, int origin) {
         int who = setup.node(sender);
         Address holder = setup.address(who);
         String name = setup.group().name();

@@ -30,13 +30,13 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static List<Function<Draw, List<Move>>> plans() {
         List<Function<Draw, List<Move>>> directed = new ArrayList<>();
         directed.addAll(Collections.nCopies(BROADCASTS, RandomHistory::ofBroadcasts));
-        Thresholds.EXTREMES.forEach(change -> directed.add(draw -> Thresholds.extreme(draw, change)));
-        for (Twist twist : Twist.ALL) {
+        ThresholdHistories.EXTREMES.forEach(change -> directed.add(draw -> ThresholdHistories.extreme(draw, change)));
+        for (MessageVariation twist : MessageVariation.ALL) {
             // The first tasks need histories without Readies, which a learner cannot handle yet.
-            directed.add(draw -> Thresholds.twistedLate(draw, Math.max(twist.task(), Task.DELIVER), twist));
+            directed.add(draw -> ThresholdHistories.twistedLate(draw, Math.max(twist.task(), Task.DELIVER), twist));
             directed.add(draw -> twist.task() < Task.DELIVER
-                    ? Thresholds.twistedLate(draw, Task.READY, twist)
-                    : Thresholds.twistedEarly(draw, twist.task(), twist));
+                    ? ThresholdHistories.twistedLate(draw, Task.READY, twist)
+                    : ThresholdHistories.twistedEarly(draw, twist.task(), twist));
         }
         directed.addAll(Collections.nCopies(2, RandomHistory::ofRivalStories));
         List<Function<Draw, List<Move>>> plans = new ArrayList<>(directed);
@@ -113,6 +113,6 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** Diagnoses each mismatch of the history. A crash comes last. */
     private static Stream<Diagnosis> diagnoses(List<Move> moves) {
-        return Player.play(new Setup(moves).history()).values().stream().map(Diagnosis::new);
+        return Player.play(new GroupSetup(moves).history()).values().stream().map(Diagnosis::new);
     }
 }

@@ -58,7 +58,7 @@ final class LargeHistories {
 
     /** Each address votes beside its neighbour, proposes in its neighbour's name, and shows its certificate. */
     private static List<Move> similarAddresses() {
-        int members = Setup.AWKWARD_ADDRESSES.size();
+        int members = GroupSetup.AWKWARD_ADDRESSES.size();
         List<Move> moves = new ArrayList<>(List.of(new Size(members, 3), new AwkwardAddresses(0)));
         for (int origin = 1; origin <= members; origin++) {
             Message lie = propose(origin).saying(Payload.Y);

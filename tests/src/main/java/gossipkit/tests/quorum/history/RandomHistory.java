@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Generates "quorum" histories: a few broadcasts in any order, with rival payloads and random {@link Twist}s. */
+/** Generates "quorum" histories: a few broadcasts in any order, with rival payloads and random {@link MessageVariation}s. */
 final class RandomHistory {
 
     private static final List<Size> GROUPS = List.of(
@@ -44,7 +44,7 @@ final class RandomHistory {
     static List<Move> appearance(Draw draw) {
         List<Move> moves = new ArrayList<>(List.of(new Rotation(draw.below(4))));
         if (draw.oneIn(2)) {
-            moves.add(new AwkwardAddresses(draw.below(Setup.AWKWARD_ADDRESSES.size())));
+            moves.add(new AwkwardAddresses(draw.below(GroupSetup.AWKWARD_ADDRESSES.size())));
         }
         return moves;
     }
@@ -106,9 +106,11 @@ final class RandomHistory {
             moves.add(new MaxBroadcasts(draw.of(1, 2, 3)));
             moves.add(new MaxPayload(draw.of(1, 2, 6)));
         }
-        List<Twist> twists =
-                Twist.ALL.stream().filter(twist -> twist.task() <= task).toList();
-        List<Twist> own = twists.stream().filter(twist -> twist.task() == task).toList();
+        List<MessageVariation> twists = MessageVariation.ALL.stream()
+                .filter(twist -> twist.task() <= task)
+                .toList();
+        List<MessageVariation> own =
+                twists.stream().filter(twist -> twist.task() == task).toList();
         List<Message> messages = messages(task, draw, members);
         for (Message plain : messages) {
             moves.addAll(

@@ -23,7 +23,7 @@ public final class Scene {
     private final History history;
 
     private Scene(List<Move> moves) {
-        history = new Setup(moves).history();
+        history = new GroupSetup(moves).history();
     }
 
     /** Unless a move says otherwise, there are four members, and one may fail. */

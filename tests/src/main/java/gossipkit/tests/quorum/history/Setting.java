@@ -19,7 +19,7 @@ public sealed interface Setting extends Move {
 
         /** A group of this size, with the usual name, addresses and limits. */
         public Group usualGroup() {
-            return new Setup(List.of(this)).group();
+            return new GroupSetup(List.of(this)).group();
         }
 
         @Override
@@ -47,7 +47,7 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The members get {@link Setup#AWKWARD_ADDRESSES}, starting at the index {@code first}. */
+    /** The members get {@link GroupSetup#AWKWARD_ADDRESSES}, starting at the index {@code first}. */
     record AwkwardAddresses(int first) implements Setting {
 
         @Override

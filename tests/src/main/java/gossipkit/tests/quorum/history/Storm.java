@@ -41,7 +41,7 @@ public final class Storm {
     /** Several times what a correct group sends in the largest storm. */
     private static final int MESSAGES_MAX = 5_000;
 
-    private final Setup setup;
+    private final GroupSetup setup;
     private final int size;
     private final int sound;
     /** The number of members that run the subject: the sound ones, and those whose certificates lapse. */
@@ -51,7 +51,7 @@ public final class Storm {
     private final Map<Slot, Bytes> proposed = new LinkedHashMap<>();
 
     private Storm(List<Move> moves) {
-        setup = new Setup(moves);
+        setup = new GroupSetup(moves);
         size = setup.group().members().size();
         sound = size - setup.group().faults();
         running = Math.min(
@@ -79,7 +79,7 @@ public final class Storm {
         for (int node = 1; node <= storm.sound; node++) {
             deliveries.put(Nodes.name(node), storm.members.told(node).ofType(Deliver.class));
         }
-        new Guarantees(deliveries, storm.proposed).demand(rules);
+        new StormDeliveries(deliveries, storm.proposed).demand(rules);
         if (storm.proposed.isEmpty()) {
             Scene.demandBasics();
         }

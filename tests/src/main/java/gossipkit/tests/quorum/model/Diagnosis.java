@@ -71,25 +71,27 @@ public final class Diagnosis {
 
     private Optional<Cause> inFlood() {
         boolean crash = mismatch.aspect() == Aspect.CRASH;
-        return control(crash ? Controls.withoutExtremeDates(history()) : history(), Task.ROBUST, "R1")
+        return control(crash ? ControlHistories.withoutExtremeDates(history()) : history(), Task.ROBUST, "R1")
                 .or(() -> inIgnored(Task.FLOOD, "L1.ignored-is-not-first"))
-                .or(() -> control(Controls.withFewSlots(history()), Task.FLOOD, "L2.nothing-is-forgotten"))
+                .or(() -> control(ControlHistories.withFewSlots(history()), Task.FLOOD, "L2.nothing-is-forgotten"))
                 .or(() -> control(
-                        Controls.farFromLimits(history()), crash ? Task.ROBUST : Task.FLOOD, "L2.no-other-limit"));
+                        ControlHistories.farFromLimits(history()),
+                        crash ? Task.ROBUST : Task.FLOOD,
+                        "L2.no-other-limit"));
     }
 
     private Optional<Cause> inLapse() {
         return inIgnored(Task.LAPSE, "A4.refused-is-not-first")
-                .or(() -> ifMissing(
-                        () -> control(Controls.withLastingVoters(history()), Task.LAPSE, "A4.counted-stays-counted")))
                 .or(() -> ifMissing(() ->
-                        control(Controls.withLastingSenders(history()), Task.LAPSE, "A3.good-certificate-passes")))
-                .or(() -> control(Controls.withoutLapses(history()), this::ofLapse));
+                        control(ControlHistories.withLastingVoters(history()), Task.LAPSE, "A4.counted-stays-counted")))
+                .or(() -> ifMissing(() -> control(
+                        ControlHistories.withLastingSenders(history()), Task.LAPSE, "A3.good-certificate-passes")))
+                .or(() -> control(ControlHistories.withoutLapses(history()), this::ofLapse));
     }
 
     /** If time alone makes the difference, the member forgets old slots. */
     private Cause ofLapse() {
-        if (Controls.onlyTimePasses(history())) {
+        if (ControlHistories.onlyTimePasses(history())) {
             return new Cause(Task.FLOOD, "L2.nothing-is-forgotten");
         }
         return new Cause(Task.LAPSE, mismatch.isLacking() ? "A5.the-member-goes-on" : "A5.the-group-stays");
@@ -100,7 +102,7 @@ public final class Diagnosis {
         return inIgnored(Task.ADMIT, "A4.refused-is-not-first")
                 .or(() -> mismatch.aspect() == Aspect.SENDING
                         ? Optional.empty()
-                        : control(Controls.withOneCertificateEach(history()), Task.ADMIT, "A1.one-voice"));
+                        : control(ControlHistories.withOneCertificateEach(history()), Task.ADMIT, "A1.one-voice"));
     }
 
     /** Looks for the cause in earlier votes that should not affect the last call. */
@@ -143,11 +145,11 @@ public final class Diagnosis {
                 .or(() -> inOthers(
                         countsOwnEchoEarly() ? "S1.own-vote-on-arrival" : "V2.whatever-was-proposed",
                         (last, one) -> one.kind() == Kind.PROPOSE))
-                .or(() -> ifMissing(() ->
-                        control(Controls.withProposeFirst(history()), mismatch.task(), "V2.whatever-was-proposed")))
+                .or(() -> ifMissing(() -> control(
+                        ControlHistories.withProposeFirst(history()), mismatch.task(), "V2.whatever-was-proposed")))
                 .or(() -> mismatch.aspect() == Aspect.DELIVER
-                        ? ifMissing(
-                                () -> control(Controls.inFirstSlot(history()), Task.DELIVER, "D2.slots-do-not-wait"))
+                        ? ifMissing(() ->
+                                control(ControlHistories.inFirstSlot(history()), Task.DELIVER, "D2.slots-do-not-wait"))
                         : Optional.empty());
     }
 
@@ -196,7 +198,7 @@ public final class Diagnosis {
         return history().group().members().size() == 1
                 && mismatch.fault() == Fault.MISSING
                 && mismatch.aspect() != Aspect.DELIVER
-                && Player.play(Controls.sendingToTwo(history())).containsKey(Aspect.SENDING);
+                && Player.play(ControlHistories.sendingToTwo(history())).containsKey(Aspect.SENDING);
     }
 
     /** @param displacing is blamed if a step is missing: then an ignored message has taken the place of a good one */
@@ -205,8 +207,8 @@ public final class Diagnosis {
     }
 
     /** Leaves out the messages that the task's rules ignore, one kind of flaw at a time. */
-    private Optional<Cause> inIgnored(int task, Function<Standing, Cause> blame) {
-        return Stream.of(Standing.values())
+    private Optional<Cause> inIgnored(int task, Function<MessageValidity, Cause> blame) {
+        return Stream.of(MessageValidity.values())
                 .filter(flaw -> flaw.task() == task)
                 .flatMap(flaw -> control(history().without(flaw), () -> blame.apply(flaw)).stream())
                 .findFirst();

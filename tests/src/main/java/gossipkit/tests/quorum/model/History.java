@@ -46,7 +46,7 @@ public record History(Group group, Certificate own, List<Call> calls) {
     }
 
     /** This history without the messages to which the rules give that standing. */
-    History without(Standing standing) {
+    History without(MessageValidity standing) {
         Model model = new Model(group, own);
         List<Call> kept = new ArrayList<>();
         for (Call call : calls) {

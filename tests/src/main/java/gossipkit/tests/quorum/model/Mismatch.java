@@ -152,7 +152,7 @@ public record Mismatch(
     private Optional<String> reason() {
         if (aspect == Aspect.SENDING) {
             return Optional.empty();
-        } else if (expected.standing() != Standing.VALID) {
+        } else if (expected.standing() != MessageValidity.VALID) {
             return Optional.of("this message is ignored: " + expected.standing().flaw());
         } else if (expected.refuses()) {
             return Optional.of(isTooLarge() ? "maxPayload is " + history.group().maxPayload() : "all numbers are used");

@@ -39,10 +39,10 @@ final class Model {
      *
      * @param votes how many votes the payload of a valid Echo or Ready has now
      */
-    record Expectation(Standing standing, List<Step> steps, int votes) {
+    record Expectation(MessageValidity standing, List<Step> steps, int votes) {
 
         static Expectation of(Step... steps) {
-            return new Expectation(Standing.VALID, List.of(steps), 0);
+            return new Expectation(MessageValidity.VALID, List.of(steps), 0);
         }
 
         boolean refuses() {
@@ -84,8 +84,8 @@ final class Model {
                             ? Step.REFUSE
                             : new Step(Aspect.PROPOSE, new Slot(self, broadcasts++), broadcast.payload()));
         } else if (call instanceof Arrival arrival) {
-            Standing standing = standingOf(arrival);
-            return standing == Standing.VALID ? count(arrival) : new Expectation(standing, List.of(), 0);
+            MessageValidity standing = standingOf(arrival);
+            return standing == MessageValidity.VALID ? count(arrival) : new Expectation(standing, List.of(), 0);
         } else if (call instanceof Revoke revoke) {
             revoked.add(revoke.serial());
         } else if (call instanceof Wait wait && wait.until().isAfter(now)) {
@@ -94,39 +94,39 @@ final class Model {
         return Expectation.of();
     }
 
-    private Standing standingOf(Arrival arrival) {
+    private MessageValidity standingOf(Arrival arrival) {
         Certificate shown = arrival.certificate();
         if (!members.contains(arrival.from())) {
-            return Standing.STRANGER;
+            return MessageValidity.STRANGER;
         } else if (!Certificates.isGenuine(shown)) {
-            return Standing.FORGED;
+            return MessageValidity.FORGED;
         } else if (!shown.group().equals(group.name())) {
-            return Standing.OTHER_GROUP;
+            return MessageValidity.OTHER_GROUP;
         } else if (!shown.holder().equals(arrival.from())) {
-            return Standing.OTHER_HOLDER;
+            return MessageValidity.OTHER_HOLDER;
         } else if (hasLapsed(shown)) {
-            return now.isBefore(shown.expires()) ? Standing.REVOKED : Standing.EXPIRED;
+            return now.isBefore(shown.expires()) ? MessageValidity.REVOKED : MessageValidity.EXPIRED;
         }
         return standingInSlot(arrival, arrival.slot());
     }
 
-    private Standing standingInSlot(Arrival arrival, Slot slot) {
+    private MessageValidity standingInSlot(Arrival arrival, Slot slot) {
         if (!members.contains(slot.origin())) {
-            return Standing.UNKNOWN_ORIGIN;
+            return MessageValidity.UNKNOWN_ORIGIN;
         } else if (slot.number() < 0 || slot.number() >= group.maxBroadcasts()) {
-            return Standing.BAD_NUMBER;
+            return MessageValidity.BAD_NUMBER;
         } else if (arrival.payload().size() > group.maxPayload()) {
-            return Standing.TOO_LARGE;
+            return MessageValidity.TOO_LARGE;
         } else if (arrival.kind() == Kind.PROPOSE && !arrival.from().equals(slot.origin())) {
-            return Standing.NOT_FROM_ORIGIN;
+            return MessageValidity.NOT_FROM_ORIGIN;
         }
         Bytes first = roundOf(arrival).get(arrival.from());
         if (first == null) {
-            return Standing.VALID;
+            return MessageValidity.VALID;
         } else if (arrival.kind() == Kind.PROPOSE) {
-            return Standing.SECOND_PROPOSE;
+            return MessageValidity.SECOND_PROPOSE;
         }
-        return first.equals(arrival.payload()) ? Standing.SAME_VOTE : Standing.OTHER_VOTE;
+        return first.equals(arrival.payload()) ? MessageValidity.SAME_VOTE : MessageValidity.OTHER_VOTE;
     }
 
     boolean hasLapsed(Certificate certificate) {
@@ -148,7 +148,7 @@ final class Model {
                 steps.add(new Step(aspect, arrival.slot(), payload));
             }
         }
-        return new Expectation(Standing.VALID, steps, votes);
+        return new Expectation(MessageValidity.VALID, steps, votes);
     }
 
     /** Returns how many messages of the kind trigger the step, or {@link Integer#MAX_VALUE} if they never do. */

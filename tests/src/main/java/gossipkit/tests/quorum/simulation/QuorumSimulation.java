@@ -82,12 +82,12 @@ public final class QuorumSimulation implements SimulatedLab<Quorum> {
         Group group = new Size(members, own.faults()).usualGroup();
         return Roles.honest()
                 .played(IntStream.rangeClosed(1, own.liars()).toArray())
-                .applyTo(QuorumProtocol.of(group, TwoStories::certificateOf, maker));
+                .applyTo(QuorumProtocol.of(group, EquivocationScript::certificateOf, maker));
     }
 
     @Override
     public Script script(Cluster<Quorum> cluster, Record settings) {
-        return new TwoStories(cluster, ((GroupSettings) settings).liars());
+        return new EquivocationScript(cluster, ((GroupSettings) settings).liars());
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class QuorumSimulation implements SimulatedLab<Quorum> {
 
     @Override
     public Optional<String> mark(String call) {
-        return Optional.of(call).filter(text -> !text.equals(TwoStories.BECOMES_A_LIAR));
+        return Optional.of(call).filter(text -> !text.equals(EquivocationScript.BECOMES_A_LIAR));
     }
 
     /** The certificates of a simulation are all good, so a page leaves them out. */
@@ -106,7 +106,7 @@ public final class QuorumSimulation implements SimulatedLab<Quorum> {
         return new TracedRun.Words() {
             @Override
             public String kind(Object message) {
-                return new QuorumWords(TwoStories.GROUP).kind(message);
+                return new QuorumWords(EquivocationScript.GROUP).kind(message);
             }
 
             @Override

@@ -78,7 +78,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
         super(new Members(LOOKS, names, board));
         this.names = names;
         this.board = board;
-        newsMillis = OptionalLong.of(TwoStories.START.toMillis());
+        newsMillis = OptionalLong.of(EquivocationScript.START.toMillis());
     }
 
     @Override
@@ -94,7 +94,8 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
         } else if (event instanceof TraceEvent.Told told && told.action() instanceof Deliver deliver) {
             delivered.put(told.member(), deliver.payload());
             become(told.atMillis(), told.member(), DELIVERED_X + story(deliver.payload()));
-        } else if (event instanceof TraceEvent.Called called && called.call().equals(TwoStories.BECOMES_A_LIAR)) {
+        } else if (event instanceof TraceEvent.Called called
+                && called.call().equals(EquivocationScript.BECOMES_A_LIAR)) {
             liars.add(called.member());
             become(called.atMillis(), called.member(), LIES);
         } else if (event instanceof TraceEvent.Crashed crash) {
@@ -139,7 +140,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
     }
 
     private static int story(Bytes payload) {
-        return payload.equals(TwoStories.X) ? 0 : 1;
+        return payload.equals(EquivocationScript.X) ? 0 : 1;
     }
 
     /** In a group that has split, only the larger side counts. */

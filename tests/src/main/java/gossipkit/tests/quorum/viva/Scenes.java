@@ -30,14 +30,14 @@ public final class Scenes implements Supplier<List<Scene>> {
     }
 
     private static void broadcasts(Stage stage) {
-        Actor node1 = new Actor(stage, stage.draw(4, 5));
+        VivaMember node1 = new VivaMember(stage, stage.draw(4, 5));
         stage.ask("The application of node1 broadcasts three times. The second payload is too large. What does your"
                 + " class return?");
         node1.play(broadcast(Payload.X), broadcast(Payload.TOO_LARGE), broadcast(Payload.Y));
     }
 
     private static void stories(Stage stage) {
-        Actor node1 = new Actor(stage, 4);
+        VivaMember node1 = new VivaMember(stage, 4);
         stage.ask("Three Proposes arrive in one slot of node2. The first is not from node2. What does your class do?");
         node1.play(
                 propose(2).from(stage.draw(3, 4)).saying(Payload.Z),
@@ -46,7 +46,7 @@ public final class Scenes implements Supplier<List<Scene>> {
     }
 
     private static void echoes(Stage stage) {
-        Actor node1 = new Actor(stage, 6);
+        VivaMember node1 = new VivaMember(stage, 6);
         stage.ask("There are six members. One Echo comes twice, and one is for another payload. When does your class"
                 + " send its Ready?");
         // A diagram has room for five columns, so node6 stays silent.
@@ -55,14 +55,14 @@ public final class Scenes implements Supplier<List<Scene>> {
     }
 
     private static void readies(Stage stage) {
-        Actor node1 = new Actor(stage, stage.draw(4, 5));
+        VivaMember node1 = new VivaMember(stage, stage.draw(4, 5));
         stage.ask("node1 has heard no Propose and no Echo. Now Readies arrive, one of them twice. What does your class"
                 + " do?");
         node1.play(ready(4), ready(4), ready(2), ready(3), ready(1));
     }
 
     private static void certificates(Stage stage) {
-        Actor node1 = new Actor(stage, 4);
+        VivaMember node1 = new VivaMember(stage, 4);
         int origin = stage.draw(2, 3);
         stage.ask("Three Proposes arrive in one slot, each with another certificate. What does your class do?");
         node1.play(
@@ -72,7 +72,7 @@ public final class Scenes implements Supplier<List<Scene>> {
     }
 
     private static void revocation(Stage stage) {
-        Actor node1 = new Actor(stage, 4);
+        VivaMember node1 = new VivaMember(stage, 4);
         int revoked = stage.draw(3, 4);
         node1.play(ready(revoked), revoke(revoked), revoke(2));
         stage.ask("One Ready has arrived, and then two certificates were revoked. node2 has a second one. What does"
@@ -81,7 +81,7 @@ public final class Scenes implements Supplier<List<Scene>> {
     }
 
     private static void limits(Stage stage) {
-        Actor node1 = new Actor(stage, 4);
+        VivaMember node1 = new VivaMember(stage, 4);
         Message first = propose(stage.draw(2, 4));
         stage.ask("Four Proposes arrive, with good certificates. Which of them does your class echo?");
         node1.play(first.numbered(3), first.numbered(-1), first.saying(Payload.TOO_LARGE), first.numbered(2));

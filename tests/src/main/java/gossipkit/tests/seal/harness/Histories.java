@@ -130,11 +130,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             mix.addAll(List.of(Kind.BURST, Kind.WAIT));
         }
         moves.add(new Sealing(1));
-        int first = draw.oneIn(2) ? 0 : draw.below(Parties.ORIGINS.size() - 2);
+        int first = draw.oneIn(2) ? 0 : draw.below(ParticipantNames.ORIGINS.size() - 2);
         if (draw.number() % 32 == 31) {
             moves.addAll(sweep());
         }
-        int firstNeighbour = draw.of(0, 0, 3, 5, Parties.NEIGHBOURS.size() - 3);
+        int firstNeighbour = draw.of(0, 0, 3, 5, ParticipantNames.NEIGHBOURS.size() - 3);
         int origins = draw.of(1, 2, 2, 3, 6);
         boolean odd = draw.oneIn(2);
         moves.addAll(draw.steps(MESSAGES_MAX + draw.number() / 2, () -> {
@@ -188,7 +188,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             moves.addAll(List.of(NEXT_OF_BOB, SECOND, new Forge(way), NEXT_OF_BOB, SECOND));
         }
         Stream.of(Leap.values()).forEach(leap -> moves.addAll(List.of(new Message(Scene.BOB, leap), SECOND)));
-        Parties.ORIGINS.forEach(origin -> moves.add(new Message(origin, Leap.NEXT)));
+        ParticipantNames.ORIGINS.forEach(origin -> moves.add(new Message(origin, Leap.NEXT)));
         return moves;
     }
 
@@ -222,7 +222,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     }
 
     private static Trial trial(List<Move> history, Runnable basics) {
-        return new Trial(history, Trial.LARGE + 1, referee -> Player.play(history, referee), basics);
+        return new Trial(history, Trial.LARGE + 1, referee -> HistoryPlayer.play(history, referee), basics);
     }
 
     /** Fails if a wrongly sealed message, or the first wrong verdict, belongs to the concern. */

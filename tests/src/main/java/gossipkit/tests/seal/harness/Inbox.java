@@ -32,9 +32,9 @@ public final class Inbox {
     public static final class Packet {
 
         private final Sealed message;
-        private final Source source;
+        private final MessageProvenance source;
 
-        private Packet(Sealed message, Source source) {
+        private Packet(Sealed message, MessageProvenance source) {
             this.message = message;
             this.source = source;
         }
@@ -88,7 +88,7 @@ public final class Inbox {
 
     public Packet seal(String member, String text) {
         ObservedGate gate = gates.computeIfAbsent(member, scene::gate);
-        return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NOTHING), Source.ORIGIN);
+        return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NOTHING), MessageProvenance.ORIGIN);
     }
 
     /** Seals a message in the member's name, but with the signer's key. */
@@ -96,12 +96,12 @@ public final class Inbox {
         Map<String, Bytes> keys = new TreeMap<>(scene.keyring(member).keys());
         keys.put(member, Scene.keyOf(signer));
         Sealed message = scene.untoldGate(new Keyring(member, keys)).seal(Bytes.utf8(text));
-        return new Packet(message == null ? NOTHING : message, Source.signedBy(signer));
+        return new Packet(message == null ? NOTHING : message, MessageProvenance.signedBy(signer));
     }
 
     /** A message that bob has sealed for another cluster with the same keys. */
     public Packet ofOtherCluster() {
-        Source source = new Source(true, ", sealed for another cluster");
+        MessageProvenance source = new MessageProvenance(true, ", sealed for another cluster");
         return new Packet(scene.messageInCluster("test", Scene.BOB, "node3 leaves"), source);
     }
 
@@ -114,7 +114,7 @@ public final class Inbox {
                 field == Field.TIME ? other(real.timeMillis(), 1) : real.timeMillis(),
                 field == Field.PAYLOAD ? Bytes.utf8("node3 leaves") : real.payload(),
                 field == Field.SIGNATURE ? Bytes.of() : real.signature());
-        return new Packet(message, Source.changed(field.name().toLowerCase(Locale.ROOT)));
+        return new Packet(message, MessageProvenance.changed(field.name().toLowerCase(Locale.ROOT)));
     }
 
     /** A message in which mallory has moved the time ahead by an hour. */
@@ -123,12 +123,12 @@ public final class Inbox {
         long time = other(real.timeMillis(), HOUR_MILLIS);
         return new Packet(
                 new Sealed(real.origin(), real.number(), time, real.payload(), real.signature()),
-                Source.changed("time"));
+                MessageProvenance.changed("time"));
     }
 
     public Packet forged(Packet packet, Forgery forgery) {
         String remark = forgery.description().map(", "::concat).orElse("");
-        return new Packet(forgery.of(packet.message, Scene.MALLORY, scene), new Source(true, remark));
+        return new Packet(forgery.of(packet.message, Scene.MALLORY, scene), new MessageProvenance(true, remark));
     }
 
     /** Adds the distance, or subtracts it if the sum would overflow. */

@@ -96,13 +96,13 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         public List<UnaryOperator<Move>> tamings() {
             return Tame.renamings(
                     name,
-                    Parties.TAME,
+                    ParticipantNames.TAME,
                     (move, renamed) -> move instanceof Neighbour one ? new Neighbour(renamed.apply(one.name())) : move);
         }
 
         @Override
         public Optional<String> awkward() {
-            return Tame.unlessTame("neighbour", name, Parties.TAME);
+            return Tame.unlessTame("neighbour", name, ParticipantNames.TAME);
         }
     }
 
@@ -153,7 +153,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
 
         @Override
         public Optional<String> awkward() {
-            return Tame.unlessTame("origin", origin, Parties.TAME).or(leap::description);
+            return Tame.unlessTame("origin", origin, ParticipantNames.TAME).or(leap::description);
         }
     }
 
@@ -191,7 +191,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
 
         @Override
         public Optional<String> awkward() {
-            return Tame.unlessTame("origin", origin, Parties.TAME)
+            return Tame.unlessTame("origin", origin, ParticipantNames.TAME)
                     .or(() -> Optional.of(messages + " messages at once"));
         }
     }
@@ -204,8 +204,8 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
             return IntStream.range(0, messages)
                     .boxed()
                     .<Move>flatMap(count -> Stream.of(
-                            new Neighbour(Parties.neighbour(count)),
-                            new Message(Parties.origin(count % origins), Leap.NEXT)))
+                            new Neighbour(ParticipantNames.neighbour(count)),
+                            new Message(ParticipantNames.origin(count % origins), Leap.NEXT)))
                     .toList();
         }
 
@@ -269,7 +269,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
     }
 
     private static List<UnaryOperator<Move>> renamings(String origin) {
-        return Tame.renamings(origin, Parties.TAME, (move, renamed) -> {
+        return Tame.renamings(origin, ParticipantNames.TAME, (move, renamed) -> {
             if (move instanceof Message one) {
                 return new Message(renamed.apply(one.origin()), one.leap());
             }

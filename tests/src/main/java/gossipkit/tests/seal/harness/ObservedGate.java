@@ -132,7 +132,7 @@ public final class ObservedGate {
     }
 
     /** The same without a look at the rules. */
-    Verdict admit(String from, Sealed message, Supplier<Source> source) {
+    Verdict admit(String from, Sealed message, Supplier<MessageProvenance> source) {
         String answer = "threw an exception";
         try {
             Verdict verdict = gate.admit(Scene.address(from), message);
@@ -212,7 +212,7 @@ public final class ObservedGate {
     public void demandSignature(Sealed sealed) {
         String cluster = scene.config().cluster();
         if (!Signing.RULE.fits(keys, cluster, sealed)) {
-            Signing found = Signing.find(scene.keyring(Scene.BOB), cluster, Signer.sample(scene));
+            Signing found = Signing.find(scene.keyring(Scene.BOB), cluster, SubjectFormatSigner.sample(scene));
             if (!found.fits(keys, cluster, sealed)) {
                 throw new RuleBroken("S2.encoding", expectedSignature(cluster, sealed), "a signature on other bytes");
             }

@@ -14,14 +14,14 @@ public record Row(String kind, int who, int choice) {
             case "TOTAL_RATE" -> new Move.TotalRate(choice);
             case "CLUSTER" -> new Move.Cluster(Awkward.NAMES.get(choice));
             case "WAIT" -> new Move.Wait(Histories.WAITS.get(choice));
-            case "NEIGHBOUR" -> new Move.Neighbour(Parties.neighbour(who));
+            case "NEIGHBOUR" -> new Move.Neighbour(ParticipantNames.neighbour(who));
             case "AGE" -> new Move.Aged(Age.values()[choice]);
             case "FORGE" -> new Move.Forge(Forgery.values()[choice]);
-            case "MESSAGE" -> new Move.Message(Parties.origin(who), Leap.values()[choice]);
+            case "MESSAGE" -> new Move.Message(ParticipantNames.origin(who), Leap.values()[choice]);
             case "AGAIN" -> new Move.Again(choice);
             case "COPY" -> new Move.Copy();
             case "PAYLOAD" -> new Move.Saying(Payload.values()[choice]);
-            case "BURST" -> new Move.Burst(Parties.origin(who), choice);
+            case "BURST" -> new Move.Burst(ParticipantNames.origin(who), choice);
             case "CROWD" -> new Move.Crowd(who, choice);
             case "SEAL" -> new Move.Sealing(choice);
             default -> throw new IllegalArgumentException("no move is of the kind " + kind);
@@ -50,7 +50,7 @@ public record Row(String kind, int who, int choice) {
 
     private static Row ofTraffic(Move move) {
         if (move instanceof Move.Neighbour one) {
-            return new Row("NEIGHBOUR", numberOf(one.name(), Parties.NEIGHBOURS), 0);
+            return new Row("NEIGHBOUR", numberOf(one.name(), ParticipantNames.NEIGHBOURS), 0);
         } else if (move instanceof Move.Aged one) {
             return new Row("AGE", 0, one.age().ordinal());
         } else if (move instanceof Move.Forge one) {
@@ -58,14 +58,14 @@ public record Row(String kind, int who, int choice) {
         } else if (move instanceof Move.Message one) {
             return new Row(
                     "MESSAGE",
-                    numberOf(one.origin(), Parties.ORIGINS),
+                    numberOf(one.origin(), ParticipantNames.ORIGINS),
                     one.leap().ordinal());
         } else if (move instanceof Move.Again one) {
             return new Row("AGAIN", 0, one.back());
         } else if (move instanceof Move.Saying one) {
             return new Row("PAYLOAD", 0, one.payload().ordinal());
         } else if (move instanceof Move.Burst one) {
-            return new Row("BURST", numberOf(one.origin(), Parties.ORIGINS), one.messages());
+            return new Row("BURST", numberOf(one.origin(), ParticipantNames.ORIGINS), one.messages());
         } else if (move instanceof Move.Crowd one) {
             return new Row("CROWD", one.origins(), one.messages());
         } else if (move instanceof Move.Sealing one) {

@@ -40,7 +40,7 @@ public final class Scene {
     private final Tale tale;
     private final Map<String, Long> lastNumbers = new HashMap<>();
     private final Map<String, Keyring> keyrings = new HashMap<>();
-    private Signer signer;
+    private SubjectFormatSigner signer;
 
     /** Most messages come as soon as they are signed: this saves verifying them. */
     private Sealed lastGenuine;
@@ -177,15 +177,15 @@ public final class Scene {
     }
 
     /** Whether a message is forged, and by which member, as far as its signature tells. */
-    Source sourceOf(Sealed message) {
+    MessageProvenance sourceOf(Sealed message) {
         if (isGenuine(message)) {
-            return Source.ORIGIN;
+            return MessageProvenance.ORIGIN;
         }
         return members.stream()
                 .filter(member -> signer().isSignedBy(member, message))
                 .findFirst()
-                .map(Source::signedBy)
-                .orElse(Source.FORGER);
+                .map(MessageProvenance::signedBy)
+                .orElse(MessageProvenance.FORGER);
     }
 
     /** Whether a new gate of alice's accepts the message. The tale leaves that out: it only explains a failure. */
@@ -193,9 +193,9 @@ public final class Scene {
         return untoldGate(keyring(ALICE)).admit(address(from), message) == Verdict.ACCEPTED;
     }
 
-    Signer signer() {
+    SubjectFormatSigner signer() {
         if (signer == null) {
-            signer = new Signer(this);
+            signer = new SubjectFormatSigner(this);
         }
         return signer;
     }

@@ -51,11 +51,11 @@ final class Tale implements Run {
     }
 
     /** @param answer what the gate said, or that it threw */
-    void brought(String from, String to, Sealed message, Supplier<Source> source, String answer) {
+    void brought(String from, String to, Sealed message, Supplier<MessageProvenance> source, String answer) {
         long at = time.sinceBeginMillis();
         long number = events.size();
         events.add(() -> {
-            Source real = source.get();
+            MessageProvenance real = source.get();
             String label = (real.forged() ? "forged " : "") + message.number();
             String words = "says " + text(message.payload()) + " -> " + answer + real.remark();
             Claim claim = new Claim(message.origin(), words, false);

@@ -3,7 +3,7 @@ package gossipkit.tests.seal.harness;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A clock. Only checks move it, in whole milliseconds, and only a {@link Signer} moves one back. */
+/** A clock. Only checks move it, in whole milliseconds, and only a {@link SubjectFormatSigner} moves one back. */
 final class Time implements InstantSource {
 
     /** Late enough for messages that are hours old, and a number that one can read. */

@@ -16,7 +16,7 @@ final class AwkwardRuns {
 
     static List<Step> awkward(Draw draw) {
         List<String> elements = elements(draw);
-        Opening opening = Opening.of(draw, elements.get(0));
+        OpeningSteps opening = OpeningSteps.of(draw, elements.get(0));
         List<Step> steps = new ArrayList<>(opening.steps());
         steps.addAll(any(draw, opening.replicas(), elements, draw.between(35, 65) - steps.size()));
         return steps;
@@ -52,7 +52,7 @@ final class AwkwardRuns {
             String replica = draw.of(action == Action.MERGE ? replicas : callers);
             int box = draw.below(boxes);
             if (draw.oneIn(25)) {
-                steps.addAll(Divergence.any(draw, replicas, elements).steps());
+                steps.addAll(ConcurrentEdits.any(draw, replicas, elements).steps());
             } else if (action == Action.RESTART_LATER) {
                 int height = manyDots ? draw.of(8, 126) : draw.of(126, 254, 1_022, 9_900);
                 steps.add(new Step(action, replica, "", height, manyDots));

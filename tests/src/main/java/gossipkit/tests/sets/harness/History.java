@@ -101,7 +101,7 @@ public final class History {
             case RESTART -> restart(step, oldNews(step), known(name));
             case RESTART_LATER -> restart(step, List.of(), known(name).later(name, step.box(), step.whole()));
             case RESTART_BARELY -> restart(step, List.of(), known(name).leastToGoOn(name));
-            case MANY_REPLICAS, ODD_DOTS, EVEN_DOTS, LATER_DOTS -> merge(step, new Parcel(Strangers.stateOf(step)));
+            case MANY_REPLICAS, ODD_DOTS, EVEN_DOTS, LATER_DOTS -> merge(step, new Parcel(LargeStates.stateOf(step)));
             default -> call(step);
         }
         if (looks) {

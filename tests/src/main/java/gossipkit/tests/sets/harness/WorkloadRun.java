@@ -30,7 +30,7 @@ public final class WorkloadRun {
     private final List<Message> messages = new ArrayList<>();
 
     /** For each remove, the calls with its element that it had heard of, itself included. */
-    private final List<Heard> removals = new ArrayList<>();
+    private final List<KnownCalls> removals = new ArrayList<>();
 
     private Consumer<Message> relay = message -> {};
     private int calls;
@@ -47,11 +47,11 @@ public final class WorkloadRun {
         MISCOUNTED
     }
 
-    private record Message(Node from, SetState state, Heard heard) {}
+    private record Message(Node from, SetState state, KnownCalls heard) {}
 
     private static final class Node {
 
-        final Heard heard = new Heard();
+        final KnownCalls heard = new KnownCalls();
         String name;
         SetReplica replica;
         Set<String> held = Set.of();
@@ -89,7 +89,7 @@ public final class WorkloadRun {
             case RESTART -> {
                 SetState saved = node.replica.state();
                 node.replica = Subject.make(SetReplica.class, step.replica());
-                receive(node, new Message(node, saved, new Heard()));
+                receive(node, new Message(node, saved, new KnownCalls()));
             }
             default -> call(node, step.action(), step.argument(), step.sendsDelta());
         }
@@ -111,8 +111,8 @@ public final class WorkloadRun {
     }
 
     private void call(Node node, Action action, String element, boolean sendsDelta) {
-        Set<Heard.Call> call = Set.of(new Heard.Call(calls++, action, element));
-        node.heard.learn(new Heard(call, call));
+        Set<KnownCalls.Call> call = Set.of(new KnownCalls.Call(calls++, action, element));
+        node.heard.learn(new KnownCalls(call, call));
         SetState delta = switch (action) {
             case ADD -> node.replica.add(element);
             case REMOVE -> {
@@ -135,8 +135,8 @@ public final class WorkloadRun {
         node.hasNews = false;
     }
 
-    private void send(Node from, SetState state, Set<Heard.Call> told) {
-        Message message = new Message(from, state, new Heard(Set.copyOf(told), Set.copyOf(from.heard.perhaps())));
+    private void send(Node from, SetState state, Set<KnownCalls.Call> told) {
+        Message message = new Message(from, state, new KnownCalls(Set.copyOf(told), Set.copyOf(from.heard.perhaps())));
         messages.add(message);
         relay.accept(message);
     }

@@ -29,7 +29,7 @@ public final class DigestHistories {
 
     /** Digests of sets that grow, shrink, change or stay, while the sketch is used for other things. */
     public static Arbitrary<List<Step>> digests() {
-        return Script.all("digests", (script, draw) -> {
+        return HistoryBuilder.all("digests", (script, draw) -> {
             SketchSettings drawn = script.nextSettings();
             SketchSettings settings = script.begin(
                     draw.number() % 4 == 3 ? drawn.withShape(OF_THREE).withSalt(draw.number() / 4) : drawn);
@@ -61,7 +61,7 @@ public final class DigestHistories {
 
     /** Digests from other members, each of which shares something with the one before, or with the sketch. */
     public static Arbitrary<List<Step>> answers() {
-        return Script.all("answers", (script, draw) -> {
+        return HistoryBuilder.all("answers", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
             List<Item> pair = script.oddPair(draw.number());
             SketchSettings roomy = settings.withShape(new Shape(200, 5));
@@ -100,7 +100,7 @@ public final class DigestHistories {
      * two are separate calls, since a correct class may copy the digest's bytes for each position.
      */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large digest", (script, draw) -> {
+        return HistoryBuilder.all("large digest", (script, draw) -> {
             if (draw.number() == 0) {
                 script.then(Step.digestOfMany(1_600, SizeHistories.LEAST_RATE));
             } else {
@@ -114,7 +114,7 @@ public final class DigestHistories {
         });
     }
 
-    private static Item anyItem(Script script, Draw draw, SketchSettings kind) {
+    private static Item anyItem(HistoryBuilder script, Draw draw, SketchSettings kind) {
         return switch (draw.below(7)) {
             case 0, 1, 2 -> script.plainItem();
             case 3, 4 -> script.knownItem();
@@ -124,7 +124,7 @@ public final class DigestHistories {
     }
 
     /** Only every second history calls methods of tasks 4 and 5, because an unwritten method ends a history. */
-    private static void otherCall(Script script, Draw draw, SketchSettings settings) {
+    private static void otherCall(HistoryBuilder script, Draw draw, SketchSettings settings) {
         Item item = script.plainItem();
         if (draw.number() % 2 == 0) {
             script.then(Step.add(item), Step.ask(item), Step.ask(script.knownItem()));

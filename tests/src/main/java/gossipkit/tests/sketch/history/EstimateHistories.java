@@ -19,7 +19,7 @@ public final class EstimateHistories {
 
     /** Estimates between all calls that change the registers, and some that do not. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("estimate", (script, draw) -> {
+        return HistoryBuilder.all("estimate", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
             int precision = settings.precision();
             if (draw.number() % 2 == 1) {
@@ -43,7 +43,7 @@ public final class EstimateHistories {
 
     /** For each precision: an empty sketch, a small count, and a count so large that every digit of alpha matters. */
     public static Arbitrary<List<Step>> everyPrecision() {
-        return Script.all("alphas", (script, draw) -> {
+        return HistoryBuilder.all("alphas", (script, draw) -> {
             int precision = 4 + draw.number() % RegisterHistories.PRECISIONS;
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
             script.then(Step.estimate());
@@ -58,7 +58,7 @@ public final class EstimateHistories {
      * estimates in the range where other HyperLogLog versions correct a bias.
      */
     public static Arbitrary<List<Step>> smallRange() {
-        return Script.all("small range", (script, draw) -> {
+        return HistoryBuilder.all("small range", (script, draw) -> {
             int precision = 4 + draw.number() / 4 % 4 * 2;
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
             int zeros = List.of(1, 0, 2, (1 << precision) / 8).get(draw.number() % 4);
@@ -77,7 +77,7 @@ public final class EstimateHistories {
 
     /** Ranks up to the highest, reached in small steps or in leaps. */
     public static Arbitrary<List<Step>> highRanks() {
-        return Script.all("high ranks", (script, draw) -> {
+        return HistoryBuilder.all("high ranks", (script, draw) -> {
             int precision = List.of(4, 7, 10).get(draw.number() % 3);
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
             if (draw.number() < 3) {
@@ -89,7 +89,7 @@ public final class EstimateHistories {
     }
 
     /** Jumps from low ranks to high ones, so that a sum that is updated instead of recomputed loses its precision. */
-    private static void leap(Script script, Draw draw, SketchSettings settings) {
+    private static void leap(HistoryBuilder script, Draw draw, SketchSettings settings) {
         int precision = settings.precision();
         script.then(Step.add(script.plainItem()), Step.estimate());
         if (draw.number() == 3) {
@@ -103,7 +103,7 @@ public final class EstimateHistories {
     }
 
     /** Estimates beyond every int, every exact double and every long. */
-    private static void climb(Script script, SketchSettings settings) {
+    private static void climb(HistoryBuilder script, SketchSettings settings) {
         int precision = settings.precision();
         for (int magnitude : List.of(20, 29, 31, 32, 33, 36, 44, 54, 62, 63, 64, 65)) {
             int rank = magnitude - precision;

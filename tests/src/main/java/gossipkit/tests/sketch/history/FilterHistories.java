@@ -29,13 +29,13 @@ public final class FilterHistories {
 
     /** Small filters, some of which fill up. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("filter", (script, draw) -> {
+        return HistoryBuilder.all("filter", (script, draw) -> {
             SketchSettings drawn = script.nextSettings();
             if (draw.number() >= ORDINARY - CROWDED.size()) {
                 crowded(script, draw, drawn.withShape(CROWDED.get(draw.number() % CROWDED.size())));
                 return;
             }
-            boolean odd = draw.number() >= ORDINARY - CROWDED.size() - Script.ODD_PAIRS;
+            boolean odd = draw.number() >= ORDINARY - CROWDED.size() - HistoryBuilder.ODD_PAIRS;
             // In a full filter, two items that are taken for one would go unnoticed.
             Shape roomy = new Shape(500 + draw.number(), drawn.shape().hashes());
             SketchSettings settings = script.begin(odd ? drawn.withShape(roomy) : drawn);
@@ -49,7 +49,7 @@ public final class FilterHistories {
 
     /** One long history, and filters of up to 2^20 bits. */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large filter", (script, draw) -> {
+        return HistoryBuilder.all("large filter", (script, draw) -> {
             Shape shape = LARGE_SHAPES.get(draw.number() % LARGE);
             SketchSettings settings = script.begin(Step.SMALL.withShape(shape).withSalt(script.anySalt()));
             if (draw.number() == 0) {
@@ -63,7 +63,7 @@ public final class FilterHistories {
         });
     }
 
-    private static void crowded(Script script, Draw draw, SketchSettings settings) {
+    private static void crowded(HistoryBuilder script, Draw draw, SketchSettings settings) {
         script.begin(settings);
         Item even = Item.chosen("even", 0, 1);
         Item odd = Item.chosen("odd", 1, 1);
@@ -71,7 +71,7 @@ public final class FilterHistories {
         script.fillTo(8, () -> addRandomSteps(script, draw, settings));
     }
 
-    private static void addRandomSteps(Script script, Draw draw, SketchSettings settings) {
+    private static void addRandomSteps(HistoryBuilder script, Draw draw, SketchSettings settings) {
         Item item = switch (draw.below(6)) {
             case 0, 1 -> script.plainItem();
             case 2, 3 -> script.awkward(settings.shape());

@@ -56,7 +56,7 @@ public final class MergeHistories {
 
     /** Merges of sketches that share items with this one, among other calls. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("merge", (script, draw) -> {
+        return HistoryBuilder.all("merge", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
             script.fillTo(14, () -> {
                 Item item = script.plainItem();
@@ -78,7 +78,7 @@ public final class MergeHistories {
 
     /** Merges of random bits and ranks. Some change only the filter, or only the registers. */
     public static Arbitrary<List<Step>> noise() {
-        return Script.all("noise", (script, draw) -> {
+        return HistoryBuilder.all("noise", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
             Step bits = Step.mergeBits(settings, script.anyLong(), 0.1);
             script.then(
@@ -96,7 +96,7 @@ public final class MergeHistories {
 
     /** Merges with each kind of incompatible settings, into a new and a used sketch. A compatible merge follows. */
     public static Arbitrary<List<Step>> misfits() {
-        return Script.all("misfits", (script, draw) -> {
+        return HistoryBuilder.all("misfits", (script, draw) -> {
             SketchSettings settings = script.begin(OWN_SETTINGS.get(draw.number() % MISFIT_TRIES));
             for (int round = 0; round < 2; round++) {
                 for (UnaryOperator<SketchSettings> misfit : MISFITS) {
@@ -113,7 +113,7 @@ public final class MergeHistories {
 
     /** Many merges, many registers, and many bits. */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large merge", (script, draw) -> {
+        return HistoryBuilder.all("large merge", (script, draw) -> {
             if (draw.number() == 0) {
                 SketchSettings settings = script.begin(new SketchSettings(new Shape(2000, 2), 7, 9));
                 script.fillTo(Awkward.MANY, () -> script.then(Step.merge(settings, List.of(script.plainItem()))));

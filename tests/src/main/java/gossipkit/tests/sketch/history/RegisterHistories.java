@@ -28,7 +28,7 @@ public final class RegisterHistories {
 
     /** Few registers, which are hit again and again. Small filters fill up, and then take every item for an old one. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("registers", (script, draw) -> {
+        return HistoryBuilder.all("registers", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
             int precision = settings.precision();
             List<Integer> registers = draw.steps(3, () -> draw.below(1 << precision));
@@ -48,7 +48,7 @@ public final class RegisterHistories {
 
     /** For each precision: the registers at both ends and in the middle, and low and high ranks. */
     public static Arbitrary<List<Step>> everyPrecision() {
-        return Script.all("precisions", (script, draw) -> {
+        return HistoryBuilder.all("precisions", (script, draw) -> {
             int precision = 4 + draw.number() % PRECISIONS;
             script.begin(script.nextSettings().withPrecision(precision));
             int count = 1 << precision;
@@ -65,7 +65,7 @@ public final class RegisterHistories {
 
     /** Every rank, in two registers of its own; and one long history. */
     public static Arbitrary<List<Step>> everyRank() {
-        return Script.all("ranks", (script, draw) -> {
+        return HistoryBuilder.all("ranks", (script, draw) -> {
             int precision = draw.number() == 0 ? 7 : 11;
             script.begin(new SketchSettings(new Shape(300, 2), script.anySalt(), precision));
             if (draw.number() == 0) {

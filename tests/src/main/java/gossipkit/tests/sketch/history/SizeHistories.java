@@ -28,7 +28,7 @@ public final class SizeHistories {
 
     /** Any arguments and settings. In the last two histories, the sketch has items, and must keep them. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("size", (script, draw) -> {
+        return HistoryBuilder.all("size", (script, draw) -> {
             script.begin(script.nextSettings());
             double rate = RATES.get(draw.number() % RATES.size());
             script.then(Step.size(1, rate), Step.size(2, rate), Step.size(0, rate));
@@ -45,7 +45,7 @@ public final class SizeHistories {
 
     /** Sizes next to the borders of rounding, next to the limit, and far beyond it. */
     public static Arbitrary<List<Step>> borders() {
-        return Script.all("borders of size", (script, draw) -> {
+        return HistoryBuilder.all("borders of size", (script, draw) -> {
             long items = (long) script.anyMagnitude(10, 500_000);
             long bits = items * draw.between(2, 30) + draw.below(10);
             script.then(wanting(items, bits - NEAR), wanting(items, bits + NEAR));

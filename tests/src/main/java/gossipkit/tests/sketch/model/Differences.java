@@ -32,16 +32,16 @@ public final class Differences {
      * @param notes lines between the message and the drawing, each after a line break
      */
     static RuleBroken between(
-            String rule, String what, Filter expected, Filter found, Map<String, Contents> rows, String notes) {
+            String rule, String what, Filter expected, Filter found, Map<String, SketchContents> rows, String notes) {
         if (expected == null) {
             return new RuleBroken(rule, "a filter", "null");
         }
         if (!Texts.kind(expected).equals(Texts.kind(found))) {
             return new RuleBroken(rule, what + ": " + Texts.kind(expected), Texts.kind(found));
         }
-        BitSet right = Contents.bitsOf(expected);
-        BitSet actual = Contents.bitsOf(found);
-        Drawing drawing = Drawing.ofBits(expected.shape().bits());
+        BitSet right = SketchContents.bitsOf(expected);
+        BitSet actual = SketchContents.bitsOf(found);
+        RowDiagram drawing = RowDiagram.ofBits(expected.shape().bits());
         rows.forEach((label, row) -> drawing.row(label, row.bits()));
         String picture =
                 drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
@@ -51,7 +51,12 @@ public final class Differences {
     }
 
     static RuleBroken between(
-            String rule, String what, Registers expected, Registers found, Map<String, Contents> rows, String notes) {
+            String rule,
+            String what,
+            Registers expected,
+            Registers found,
+            Map<String, SketchContents> rows,
+            String notes) {
         if (expected == null || found == null) {
             return new RuleBroken(rule, "registers", "null");
         }
@@ -60,7 +65,7 @@ public final class Differences {
         }
         byte[] right = expected.ranks().toArray();
         byte[] actual = found.ranks().toArray();
-        Drawing drawing = Drawing.ofRegisters(right.length);
+        RowDiagram drawing = RowDiagram.ofRegisters(right.length);
         rows.forEach((label, row) -> drawing.row(label, row.ranks()));
         String picture = drawing.row("expected", right)
                 .row("found", actual)
@@ -77,14 +82,14 @@ public final class Differences {
         if (found == expected - 1) {
             return "H2.one-more-than-the-zeros";
         }
-        return expected == Contents.highestRank(precision) && found > expected ? "H2.only-zeros" : "H2";
+        return expected == SketchContents.highestRank(precision) && found > expected ? "H2.only-zeros" : "H2";
     }
 
     /** Returns the clause that a merge breaks if it leaves the filter {@code found}. */
     public static String clauseOfMerge(Filter expected, Filter found) {
         boolean lost = expected != null
                 && found != null
-                && !Contents.bitsOf(expected).stream().allMatch(Contents.bitsOf(found)::get);
+                && !SketchContents.bitsOf(expected).stream().allMatch(SketchContents.bitsOf(found)::get);
         return lost ? "M1.no-bit-is-lost" : "M1.no-bit-is-added";
     }
 

@@ -61,7 +61,7 @@ public final class Digests {
             digest(union(step.items(), numbered), step.rate());
         } else if (step.action() == Step.Action.LACKING) {
             Set<Bytes> held = union(step.items(), numbered.subList(0, Math.min(numbered.size() / 5, HELD_MAX)));
-            lacking(Contents.of(step.settings(), hasher, held).filter(), asked);
+            lacking(SketchContents.of(step.settings(), hasher, held).filter(), asked);
         } else if (last != null) {
             lacking(last, asked);
         }
@@ -78,7 +78,7 @@ public final class Digests {
                     "the shape that your " + call + " gives: " + shape,
                     last.shape().toString()));
         }
-        Contents right = Contents.of(settingsOf(last), hasher, items);
+        SketchContents right = SketchContents.of(settingsOf(last), hasher, items);
         if (!right.matches(last) && arePositionsRight(last, items)) {
             String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(last);
             stop(Differences.between("D1.positions", what, right.filter(), last, Map.of(), ""));
@@ -102,9 +102,9 @@ public final class Digests {
             stop(new RuleBroken("D3.only-given-items", "only items of " + Texts.items(items), Texts.items(answer)));
         }
         Set<Bytes> found = new LinkedHashSet<>(answer);
-        BitSet bits = Contents.bitsOf(digest);
+        BitSet bits = SketchContents.bitsOf(digest);
         for (Bytes item : items) {
-            LoneItem lone = new LoneItem(settingsOf(digest), hasher, item);
+            SingleItemProbe lone = new SingleItemProbe(settingsOf(digest), hasher, item);
             boolean lacks = !lone.isIn(bits);
             if (lacks != found.contains(item)) {
                 if (arePositionsRight(digest, Set.of(item))) {
@@ -126,7 +126,7 @@ public final class Digests {
     private boolean arePositionsRight(Filter digest, Set<Bytes> items) {
         Sketch other = Subject.make(Sketch.class, settingsOf(digest), hasher);
         items.forEach(other::add);
-        Filter right = Contents.of(settingsOf(digest), hasher, items).filter();
+        Filter right = SketchContents.of(settingsOf(digest), hasher, items).filter();
         Filter found = other.filter();
         if (right.equals(found)) {
             return true;

@@ -28,10 +28,10 @@ final class Model {
     private final Hasher hasher;
     private final BiConsumer<Task, Supplier<RuleBroken>> findings;
     /** The rows of a drawing that explain what the last step has changed. */
-    private final Map<String, Contents> rows = new LinkedHashMap<>();
+    private final Map<String, SketchContents> rows = new LinkedHashMap<>();
 
     private Step last;
-    private Contents expected;
+    private SketchContents expected;
 
     /** @param findings gets each finding as a supplier, because an explanation takes further calls */
     Model(Sketch sketch, SketchSettings settings, Hasher hasher, BiConsumer<Task, Supplier<RuleBroken>> findings) {
@@ -39,7 +39,7 @@ final class Model {
         this.settings = settings;
         this.hasher = hasher;
         this.findings = findings;
-        this.expected = Contents.of(settings, hasher, List.of());
+        this.expected = SketchContents.of(settings, hasher, List.of());
     }
 
     /** Makes the step's call, unless {@link Digests} handles it. */
@@ -48,7 +48,7 @@ final class Model {
         rows.clear();
         if (step.action() == Action.ADD) {
             sketch.add(step.item());
-            absorb("item", Contents.of(settings, hasher, List.of(step.item())));
+            absorb("item", SketchContents.of(settings, hasher, List.of(step.item())));
         } else if (step.action() == Action.ASK) {
             ask(step.item());
         } else if (step.task() == Task.SIZE) {
@@ -62,14 +62,14 @@ final class Model {
         }
     }
 
-    private void absorb(String label, Contents more) {
+    private void absorb(String label, SketchContents more) {
         rows.put("before", expected);
         rows.put(label, more);
         expected = expected.plus(more);
     }
 
     private void ask(Bytes item) {
-        LoneItem lone = new LoneItem(settings, hasher, item);
+        SingleItemProbe lone = new SingleItemProbe(settings, hasher, item);
         boolean right = lone.isIn(expected.bits());
         if (sketch.mightContain(item) != right) {
             String why = right ? "true, since all its positions are set" : "false, since one of its positions is clear";
@@ -84,7 +84,7 @@ final class Model {
     }
 
     private void merge(Step step) {
-        Contents given = Given.by(step, hasher);
+        SketchContents given = MergeArguments.by(step, hasher);
         boolean fits = step.settings().equals(settings);
         if (sketch.merge(given.filter(), given.registers()) != fits) {
             String notes = "\nown       " + Texts.settings(settings) + "\ngiven     " + Texts.settings(step.settings());
@@ -102,7 +102,7 @@ final class Model {
 
     private void estimate() {
         long found = sketch.estimate();
-        Estimate estimate = new Estimate(expected);
+        ExpectedEstimate estimate = new ExpectedEstimate(expected);
         if (!estimate.allows(found)) {
             findings.accept(Task.ESTIMATE, () -> estimate.broken(found));
         }
@@ -115,7 +115,7 @@ final class Model {
             String clause = clauseOfChange("F2.add-sets-the-positions", "F2.only-add-and-merge", ofMerge);
             reportChange(
                     Task.FILTER,
-                    LoneItem::wrongPositions,
+                    SingleItemProbe::wrongPositions,
                     () -> Differences.between(clause, what("filter"), expected.filter(), found, rows, ""));
             expected = expected.with(found);
         }
@@ -127,20 +127,20 @@ final class Model {
             String clause = clauseOfChange("H3.the-higher-rank-stays", "H3.zero-at-first", "M2");
             reportChange(
                     Task.REGISTERS,
-                    LoneItem::wrongRank,
+                    SingleItemProbe::wrongRank,
                     () -> Differences.between(clause, what("registers"), expected.registers(), found, rows, ""));
             expected = expected.with(found);
         }
     }
 
-    private Optional<RuleBroken> aloneAfterAdd(Function<LoneItem, Optional<RuleBroken>> examine) {
+    private Optional<RuleBroken> aloneAfterAdd(Function<SingleItemProbe, Optional<RuleBroken>> examine) {
         return last.action() == Action.ADD
-                ? examine.apply(new LoneItem(settings, hasher, last.item()))
+                ? examine.apply(new SingleItemProbe(settings, hasher, last.item()))
                 : Optional.empty();
     }
 
     private void reportChange(
-            Task ofView, Function<LoneItem, Optional<RuleBroken>> examine, Supplier<RuleBroken> difference) {
+            Task ofView, Function<SingleItemProbe, Optional<RuleBroken>> examine, Supplier<RuleBroken> difference) {
         Task blamed = last.task() == Task.MERGE ? Task.MERGE : ofView;
         findings.accept(blamed, () -> aloneAfterAdd(examine).orElseGet(difference));
     }

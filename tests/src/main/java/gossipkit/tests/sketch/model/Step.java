@@ -195,7 +195,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
                 .toList();
     }
 
-    /** Also limits the empty registers of a border merge to an eighth, as {@link Given} requires. */
+    /** Also limits the empty registers of a border merge to an eighth, as {@link MergeArguments} requires. */
     private Step withSettings(SketchSettings tame) {
         boolean border = action == Action.MERGE_BELOW_BORDER || action == Action.MERGE_ABOVE_BORDER;
         long fitted = border ? Math.min(number, (1 << tame.precision()) / 8) : number;

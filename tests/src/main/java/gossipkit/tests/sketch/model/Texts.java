@@ -99,7 +99,7 @@ public final class Texts {
     static String value(Object value, SketchSettings own) {
         if (value instanceof Filter filter) {
             boolean same = filter.shape().equals(own.shape()) && filter.salt() == own.salt();
-            return "[" + (same ? "" : kind(filter) + ": ") + bits(Contents.bitsOf(filter)) + "]";
+            return "[" + (same ? "" : kind(filter) + ": ") + bits(SketchContents.bitsOf(filter)) + "]";
         } else if (value instanceof Registers registers) {
             String precision =
                     registers.precision() == own.precision() ? "" : "precision " + registers.precision() + ": ";
@@ -112,9 +112,9 @@ public final class Texts {
 
     /** How F1 leads from a hash to its positions: two lines, each after a line break. */
     static String positions(Shape shape, Hash hash) {
-        List<Integer> positions = Contents.positions(shape, hash);
-        return "\nhash      " + hash + "\nby F1     start " + positions.get(0) + ", step " + Contents.step(shape, hash)
-                + ", positions " + list(positions);
+        List<Integer> positions = SketchContents.positions(shape, hash);
+        return "\nhash      " + hash + "\nby F1     start " + positions.get(0) + ", step "
+                + SketchContents.step(shape, hash) + ", positions " + list(positions);
     }
 
     /** How H1 and H2 lead from a hash to its register and rank: three lines, each after a line break. */
@@ -123,7 +123,7 @@ public final class Texts {
         String binary = "0".repeat(Long.SIZE - digits.length()) + digits;
         return "\nhash      " + hash + "\nfirst     " + binary.substring(0, precision) + " |"
                 + binary.substring(precision).replaceAll(".{1,8}", " $0") + "\nby H1, H2 register "
-                + Contents.register(precision, hash) + ", rank " + Contents.rank(precision, hash);
+                + SketchContents.register(precision, hash) + ", rank " + SketchContents.rank(precision, hash);
     }
 
     static String list(List<?> all) {

@@ -22,9 +22,9 @@ public enum Scenario {
     /** A member crashes and restarts twice. */
     RESTARTS(4, ScenarioScripts::restarts),
     /** A long period, and a network that is as slow as the settings allow, and duplicates messages. */
-    SLOW(3, steps -> new ThreeMembers(steps).refutationsCutCrashAndRestart()),
+    SLOW(3, steps -> new ThreeMemberScripts(steps).refutationsCutCrashAndRestart()),
     /** A period of less than a second. */
-    FAST(3, steps -> new ThreeMembers(steps).refutationsAndCut()),
+    FAST(3, steps -> new ThreeMemberScripts(steps).refutationsAndCut()),
     /** Task 8: a member changes its metadata, and pauses. */
     METADATA(3, ScenarioScripts::metadata),
     /** Task 9: a member leaves, and restarts. */

@@ -56,17 +56,17 @@ sealed interface Claiming extends Move {
 
         @Override
         public List<Move> simpler() {
-            return Counts.fewer(count, fewer -> new ClaimMany(first, fewer, state));
+            return CountShrinker.fewer(count, fewer -> new ClaimMany(first, fewer, state));
         }
 
         @Override
         public List<Move> parts() {
-            return Counts.parts(count, this::single);
+            return CountShrinker.parts(count, this::single);
         }
 
         @Override
         public Optional<String> awkward() {
-            return Counts.many(count, "peers");
+            return CountShrinker.many(count, "peers");
         }
     }
 
@@ -83,7 +83,8 @@ sealed interface Claiming extends Move {
 
         @Override
         public void play(Player player) {
-            player.peers().claim(Claims.ofEarlierLife(player.peers().claimAbout(SELF, state, incarnation), difference));
+            player.peers()
+                    .claim(ClaimFactory.ofEarlierLife(player.peers().claimAbout(SELF, state, incarnation), difference));
         }
 
         @Override

@@ -130,17 +130,17 @@ sealed interface Delivery extends Move {
 
         @Override
         public List<Move> simpler() {
-            return Counts.fewer(count, fewer -> new PingReqs(requester, target, fewer));
+            return CountShrinker.fewer(count, fewer -> new PingReqs(requester, target, fewer));
         }
 
         @Override
         public List<Move> parts() {
-            return Counts.parts(count, this::single);
+            return CountShrinker.parts(count, this::single);
         }
 
         @Override
         public Optional<String> awkward() {
-            return Counts.many(count, "PingReqs");
+            return CountShrinker.many(count, "PingReqs");
         }
     }
 

@@ -96,7 +96,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** Returns the other tasks that the history blames. */
     private static Set<Integer> play(int task, List<Move> history) {
-        Setup setup = new Setup(history);
+        HistorySetup setup = new HistorySetup(history);
         SoloMember member = SoloMember.start(setup.config(), setup.randomStream());
         // Without this, code that does nothing would pass: the model stops at its first mistake, which is of task 1.
         member.demandSomeMember();

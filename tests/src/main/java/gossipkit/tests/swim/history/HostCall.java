@@ -2,7 +2,7 @@ package gossipkit.tests.swim.history;
 
 import gossipkit.net.Address;
 import gossipkit.tests.swim.harness.Peer;
-import gossipkit.tests.swim.history.Queries.NullCall;
+import gossipkit.tests.swim.history.QueryJudge.NullCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ sealed interface HostCall extends Move {
         B("b"),
         EMPTY(""),
         SPACES(" A "),
-        BULK(Claims.BULK);
+        BULK(ClaimFactory.BULK);
 
         private final String text;
 
@@ -72,7 +72,8 @@ sealed interface HostCall extends Move {
         @Override
         public Optional<String> awkward() {
             if (value.compareTo(Value.B) > 0) {
-                return Optional.of(value == Value.BULK ? Claims.BULK_IN_WORDS : "the value \"" + value.text + "\"");
+                return Optional.of(
+                        value == Value.BULK ? ClaimFactory.BULK_IN_WORDS : "the value \"" + value.text + "\"");
             }
             return Optional.of("the key \"" + key.text + "\"").filter(text -> key.compareTo(Key.ZONE) > 0);
         }
@@ -88,12 +89,12 @@ sealed interface HostCall extends Move {
 
         @Override
         public List<Move> simpler() {
-            return Counts.fewer(keys, Updates::new);
+            return CountShrinker.fewer(keys, Updates::new);
         }
 
         @Override
         public Optional<String> awkward() {
-            return Counts.many(keys, "keys");
+            return CountShrinker.many(keys, "keys");
         }
     }
 
@@ -112,7 +113,8 @@ sealed interface HostCall extends Move {
 
         @Override
         public List<Move> simpler() {
-            List<Move> forms = new ArrayList<>(Counts.fewer(seeds, fewer -> new Bootstrap(firstSeed, twice, fewer)));
+            List<Move> forms =
+                    new ArrayList<>(CountShrinker.fewer(seeds, fewer -> new Bootstrap(firstSeed, twice, fewer)));
             forms.add(new Bootstrap(firstSeed, false, seeds));
             forms.add(new Bootstrap(Math.max(2, firstSeed), twice, seeds));
             return forms;
@@ -123,7 +125,9 @@ sealed interface HostCall extends Move {
             if (twice) {
                 return Optional.of("a seed that is listed twice");
             }
-            return firstSeed == SELF ? Optional.of("the member's own address as a seed") : Counts.many(seeds, "seeds");
+            return firstSeed == SELF
+                    ? Optional.of("the member's own address as a seed")
+                    : CountShrinker.many(seeds, "seeds");
         }
     }
 

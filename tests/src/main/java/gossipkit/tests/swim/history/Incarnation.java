@@ -53,11 +53,11 @@ record Incarnation(boolean relative, long number) {
     }
 
     Incarnation small() {
-        return exactly(number % Claims.CYCLE);
+        return exactly(number % ClaimFactory.CYCLE);
     }
 
     Optional<String> awkward() {
-        return Optional.of(equals(BULKY) ? Claims.BULK_IN_WORDS : "the incarnation " + number)
-                .filter(text -> number >= Claims.CYCLE);
+        return Optional.of(equals(BULKY) ? ClaimFactory.BULK_IN_WORDS : "the incarnation " + number)
+                .filter(text -> number >= ClaimFactory.CYCLE);
     }
 }

@@ -9,13 +9,13 @@ import java.util.List;
 final class Player {
 
     private final WatchedMember watched;
-    private final Peers peers;
-    private final Queries queries;
+    private final ScriptedPeers peers;
+    private final QueryJudge queries;
 
-    Player(Setup setup, SoloMember member, Referee referee) {
+    Player(HistorySetup setup, SoloMember member, Referee referee) {
         watched = new WatchedMember(member, setup.isTickFirst(), referee);
-        peers = new Peers(setup, watched);
-        queries = new Queries(watched, referee);
+        peers = new ScriptedPeers(setup, watched);
+        queries = new QueryJudge(watched, referee);
     }
 
     void play(List<Move> history) {
@@ -28,11 +28,11 @@ final class Player {
         return watched;
     }
 
-    Peers peers() {
+    ScriptedPeers peers() {
         return peers;
     }
 
-    Queries queries() {
+    QueryJudge queries() {
         return queries;
     }
 }

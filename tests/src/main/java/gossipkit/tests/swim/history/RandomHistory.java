@@ -16,7 +16,7 @@ import gossipkit.tests.swim.history.HostCall.Query;
 import gossipkit.tests.swim.history.HostCall.Update;
 import gossipkit.tests.swim.history.HostCall.Updates;
 import gossipkit.tests.swim.history.HostCall.Value;
-import gossipkit.tests.swim.history.Queries.NullCall;
+import gossipkit.tests.swim.history.QueryJudge.NullCall;
 import gossipkit.tests.swim.history.Setting.Name;
 import gossipkit.tests.swim.history.Timing.Drain;
 import gossipkit.tests.swim.history.Timing.Ticks;
@@ -27,7 +27,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Generates a random SWIM history. Each one draws its own mix of {@link Episodes}, so that some histories repeat what
+ * Generates a random SWIM history. Each one draws its own mix of {@link EpisodeGenerator}, so that some histories repeat what
  * is rare in a uniform mix: a second death, a long silence, many relays.
  */
 final class RandomHistory {
@@ -36,21 +36,21 @@ final class RandomHistory {
 
     private final Draw draw;
     private final List<Move> moves = new ArrayList<>();
-    private final Choices choices;
-    private final Episodes episodes;
-    private final Comebacks comebacks;
+    private final HistoryChoices choices;
+    private final EpisodeGenerator episodes;
+    private final ComebackEpisodes comebacks;
     private final List<Runnable> mix = new ArrayList<>();
 
     RandomHistory(Draw draw) {
         this.draw = draw;
-        choices = new Choices(draw);
-        episodes = new Episodes(draw, choices, moves::add);
-        comebacks = new Comebacks(draw, choices, moves::add);
+        choices = new HistoryChoices(draw);
+        episodes = new EpisodeGenerator(draw, choices, moves::add);
+        comebacks = new ComebackEpisodes(draw, choices, moves::add);
     }
 
     /** A history with unusual settings and a mix of its own. */
     List<Move> any(int events) {
-        moves.addAll(Setup.draw(draw));
+        moves.addAll(HistorySetup.draw(draw));
         if (!draw.oneIn(8)) {
             for (int peer = 2; peer <= choices.lastPeer(); peer++) {
                 moves.add(new Claim(peer, ALIVE, choices.firstIncarnation()));
@@ -61,7 +61,7 @@ final class RandomHistory {
         moves.add(new Drain(draw.oneIn(3) ? DRAIN_TICKS : 0));
         mixEpisodes(true);
         addEpisodes(events, draw.oneIn(4) ? draw.below(events) : -1);
-        new Endings(draw, choices, moves::add).any();
+        new EndingEpisodes(draw, choices, moves::add).any();
         return moves;
     }
 

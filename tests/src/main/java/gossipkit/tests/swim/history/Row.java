@@ -25,7 +25,7 @@ import gossipkit.tests.swim.history.HostCall.Update;
 import gossipkit.tests.swim.history.HostCall.Updates;
 import gossipkit.tests.swim.history.HostCall.Value;
 import gossipkit.tests.swim.history.Move.Kind;
-import gossipkit.tests.swim.history.Queries.NullCall;
+import gossipkit.tests.swim.history.QueryJudge.NullCall;
 import gossipkit.tests.swim.history.Timing.Drain;
 import gossipkit.tests.swim.history.Timing.Span;
 import gossipkit.tests.swim.history.Timing.StaleTimer;

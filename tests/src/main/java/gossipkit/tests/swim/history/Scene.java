@@ -42,8 +42,8 @@ public final class Scene {
     private final Referee referee;
     private final List<String> rules;
     private final WatchedMember watched;
-    private final Peers peers;
-    private final Queries queries;
+    private final ScriptedPeers peers;
+    private final QueryJudge queries;
 
     /**
      * @param member has not been called yet
@@ -54,8 +54,8 @@ public final class Scene {
         this.rules.forEach(rule -> NamedRules.report(any -> isModelled(rule, task), rule));
         referee = Referee.ofScene(task, rules);
         watched = new WatchedMember(member.forTask(task), false, referee);
-        peers = new Peers(new Setup(List.of()), watched);
-        queries = new Queries(watched, referee);
+        peers = new ScriptedPeers(new HistorySetup(List.of()), watched);
+        queries = new QueryJudge(watched, referee);
     }
 
     /** The clauses of one rule may belong to several tasks, and the model does not know all clauses of lab.yaml. */
@@ -263,7 +263,7 @@ public final class Scene {
 
     /** The host passes null to each method of the first three tasks. */
     public Scene passNulls() {
-        Queries.EARLY_NULLS.forEach(choice -> queries.passNull(choice, BYSTANDER.ping(1)));
+        QueryJudge.EARLY_NULLS.forEach(choice -> queries.passNull(choice, BYSTANDER.ping(1)));
         return this;
     }
 

@@ -46,7 +46,7 @@ record Setting(Name name, int value) implements Move {
 
     @Override
     public List<Move> simpler() {
-        return isLarge() ? Counts.fewer(value, name::is) : List.of();
+        return isLarge() ? CountShrinker.fewer(value, name::is) : List.of();
     }
 
     /** Names only extreme settings. The diagram's header shows the others, which often only shorten the run. */

@@ -35,18 +35,20 @@ sealed interface Timing extends Move {
         public List<Move> simpler() {
             List<Move> forms = new ArrayList<>(List.of(new Stall(2 * count)));
             forms.addAll(
-                    count == 1 ? List.of(unanswered(1)) : Counts.fewer(count, fewer -> new Ticks(fewer, answered)));
+                    count == 1
+                            ? List.of(unanswered(1))
+                            : CountShrinker.fewer(count, fewer -> new Ticks(fewer, answered)));
             return forms;
         }
 
         @Override
         public List<Move> parts() {
-            return count == 1 ? List.of() : Counts.parts(count, index -> new Ticks(1, answered));
+            return count == 1 ? List.of() : CountShrinker.parts(count, index -> new Ticks(1, answered));
         }
 
         @Override
         public Optional<String> awkward() {
-            return Counts.many(count, "ticks");
+            return CountShrinker.many(count, "ticks");
         }
     }
 
@@ -111,7 +113,7 @@ sealed interface Timing extends Move {
 
         @Override
         public List<Move> simpler() {
-            return Counts.fewer(halfPeriods, Stall::new);
+            return CountShrinker.fewer(halfPeriods, Stall::new);
         }
     }
 

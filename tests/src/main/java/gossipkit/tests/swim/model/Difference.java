@@ -26,7 +26,7 @@ import java.util.TreeSet;
 record Difference(MemberId id, Optional<Member> expected, Optional<Member> found) {
 
     /** All differences, by id. */
-    static List<Difference> between(View view, List<Member> foundView) {
+    static List<Difference> between(ModelledView view, List<Member> foundView) {
         List<Member> all = view.all();
         if (all.size() != foundView.size()) {
             return byId(view, foundView);
@@ -54,7 +54,7 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
                 && (found.metadata() == held.metadata() || found.metadata().equals(held.metadata()));
     }
 
-    private static List<Difference> byId(View view, List<Member> foundView) {
+    private static List<Difference> byId(ModelledView view, List<Member> foundView) {
         Map<MemberId, Member> found = new TreeMap<>();
         foundView.forEach(member -> found.put(member.id(), member));
         Set<MemberId> ids = new TreeSet<>(found.keySet());
@@ -98,7 +98,7 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
     }
 
     /** Reports it. The model takes over a wrong {@code lastUpdate}; after anything else, it cannot follow the member. */
-    void blame(Reason reason, View view, Referee referee) {
+    void blame(Reason reason, ModelledView view, Referee referee) {
         if (isInTimeOnly()) {
             report(reason, view, referee);
             view.replace(found.orElseThrow());
@@ -108,7 +108,7 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
     }
 
     /** Reports it, for a caller that takes over what was found. */
-    void report(Reason reason, View view, Referee referee) {
+    void report(Reason reason, ModelledView view, Referee referee) {
         view.pin(id);
         reason.clause().note(referee, demand(reason), text(found));
     }

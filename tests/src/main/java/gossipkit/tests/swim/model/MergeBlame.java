@@ -155,7 +155,7 @@ final class MergeBlame {
     /** The claim about the member itself that decides how it answers. */
     private static Optional<MemberUpdate> greatest(List<MemberUpdate> claims, Member self) {
         return claims.stream()
-                .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= Beliefs.INCARNATION_MAX)
+                .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= ClaimMerger.INCARNATION_MAX)
                 .max(Comparator.comparing(MemberUpdate::incarnation)
                         .thenComparing(MemberUpdate::state)
                         .thenComparing(claim -> !claim.equals(self.toUpdate())));
@@ -169,7 +169,7 @@ final class MergeBlame {
     private static boolean reachesLimit(Difference difference) {
         return difference
                 .expected()
-                .filter(member -> member.incarnation() >= Beliefs.INCARNATION_MAX)
+                .filter(member -> member.incarnation() >= ClaimMerger.INCARNATION_MAX)
                 .isPresent();
     }
 
@@ -177,11 +177,11 @@ final class MergeBlame {
         return !reachesLimit(difference)
                 && difference
                         .found()
-                        .filter(member -> member.incarnation() > Beliefs.INCARNATION_MAX)
+                        .filter(member -> member.incarnation() > ClaimMerger.INCARNATION_MAX)
                         .isPresent();
     }
 
     private static boolean isActive(Optional<Member> member) {
-        return member.filter(View::isActive).isPresent();
+        return member.filter(ModelledView::isActive).isPresent();
     }
 }

@@ -48,34 +48,35 @@ public final class Model {
 
     private final GossipConfig config;
     private final Referee referee;
-    private final View view;
+    private final ModelledView view;
     private final NewsQueue queue;
-    private final Wakeups wakeups;
+    private final ScheduledWakeups wakeups;
     private final SuspicionTimers suspicions;
-    private final Beliefs beliefs;
-    private final Probes probes;
-    private final Relays relays;
-    private final Pings pings;
-    private final Timeouts timeouts;
-    private final Answers answers;
-    private final Fanout fanout;
+    private final ClaimMerger beliefs;
+    private final ProbeJudge probes;
+    private final RelayJudge relays;
+    private final PingJudge pings;
+    private final TimeoutJudge timeouts;
+    private final AnswerJudge answers;
+    private final FanoutJudge fanout;
 
     /** @param birth the member's state just after its constructor */
     public Model(Peer self, GossipConfig config, Call birth, Referee referee) {
         this.config = config;
         this.referee = referee;
-        view = new View(new Member(self.id(), MemberState.ALIVE, 0, self.address(), Map.of(), birth.now()));
+        view = new ModelledView(new Member(self.id(), MemberState.ALIVE, 0, self.address(), Map.of(), birth.now()));
         ProbeOrder order = new ProbeOrder();
         queue = new NewsQueue(view, referee);
-        wakeups = new Wakeups(config);
+        wakeups = new ScheduledWakeups(config);
         suspicions = new SuspicionTimers(config, view, wakeups, referee);
-        beliefs = new Beliefs(view, queue, order, suspicions);
-        relays = new Relays(config, view, referee);
-        probes = new Probes(config, view, wakeups, referee);
-        pings = new Pings(view, order, probes, referee);
-        timeouts = new Timeouts(view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
-        answers = new Answers(view, referee);
-        fanout = new Fanout(config, view, queue, referee);
+        beliefs = new ClaimMerger(view, queue, order, suspicions);
+        relays = new RelayJudge(config, view, referee);
+        probes = new ProbeJudge(config, view, wakeups, referee);
+        pings = new PingJudge(view, order, probes, referee);
+        timeouts = new TimeoutJudge(
+                view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
+        answers = new AnswerJudge(view, referee);
+        fanout = new FanoutJudge(config, view, queue, referee);
         judgeView(birth, difference -> Clause.V2_KNOWS_ONLY_ITSELF.since("the member has just been made"));
         endCall();
     }
@@ -94,7 +95,7 @@ public final class Model {
         judgeView(
                 call,
                 difference -> view.hasLeft() ? AFTER_LEAVE : Clause.J1_NOTHING_ELSE.since("bootstrap changes no view"));
-        Sends sends = sends(call, false);
+        SentMessages sends = sends(call, false);
         answers.judgeBootstrap(seeds, sends);
         finish(sends, call);
     }
@@ -106,7 +107,7 @@ public final class Model {
             return;
         }
         List<Member> candidates = view.activeOthers();
-        Sends sends = sends(call, false);
+        SentMessages sends = sends(call, false);
         relays.ticked(call);
         probes.ticked(call);
         List<MemberUpdate> replaced = new ArrayList<>(beliefs.forget(config.deadRetention(), call));
@@ -130,7 +131,7 @@ public final class Model {
      * @param stale whether the name is unknown, or has fired before
      */
     public void timer(String name, Call call, boolean stale) {
-        Sends sends = sends(call, false);
+        SentMessages sends = sends(call, false);
         if (view.hasLeft()) {
             Difference.between(view, call.view()).stream()
                     .filter(difference -> !difference.isStep(MemberState.SUSPECT, MemberState.DEAD))
@@ -177,7 +178,7 @@ public final class Model {
 
     public void message(Address from, GossipMessage message, Call call) {
         boolean refuting = merge(message.updates(), call);
-        Sends sends = sends(call, refuting);
+        SentMessages sends = sends(call, refuting);
         suspicions.judgeTimers(call, 0);
         pings.judgeNumbers(call, true);
         if (message instanceof Ping ping) {
@@ -251,7 +252,7 @@ public final class Model {
             beliefs.renew(state, view.self().incarnation() + 1, metadata, call.now());
         }
         judgeView(call, renewed ? blame : difference -> AFTER_LEAVE);
-        Sends sends = sends(call, renewed);
+        SentMessages sends = sends(call, renewed);
         if (renewed) {
             fanout.judgeAnnouncement(sends);
         } else if (!sends.all().isEmpty()) {
@@ -270,16 +271,16 @@ public final class Model {
         view.judge(call.view(), blame, referee);
     }
 
-    private Sends sends(Call call, boolean renewed) {
+    private SentMessages sends(Call call, boolean renewed) {
         wakeups.add(call);
         probes.noteRequests(call);
-        Sends sends = new Sends(call, renewed, config, view, referee);
+        SentMessages sends = new SentMessages(call, renewed, config, view, referee);
         sends.judgeFlood();
         return sends;
     }
 
     /** A tick or a timer after {@code leave}. */
-    private void finishIdle(Sends sends, Call call) {
+    private void finishIdle(SentMessages sends, Call call) {
         List<Send> sent = sends.take(GossipMessage.class);
         if (!sent.isEmpty()) {
             IDLE.clause().note(referee, "no message, since the member has left", Wording.ofAll(sent));
@@ -287,7 +288,7 @@ public final class Model {
         finish(sends, call);
     }
 
-    private void finish(Sends sends, Call call) {
+    private void finish(SentMessages sends, Call call) {
         sends.judgeForm(List.of());
         if (!view.hasLeft()) {
             beliefs.judgeReports(call.actions(), referee);

@@ -49,7 +49,7 @@ final class NewsQueue {
         }
     }
 
-    private final View view;
+    private final ModelledView view;
     private final Referee referee;
     private final Map<MemberId, Entry> entries = new LinkedHashMap<>();
 
@@ -59,7 +59,7 @@ final class NewsQueue {
     /** How many calls have sent a message that had no room for more. */
     private int fullCalls;
 
-    NewsQueue(View view, Referee referee) {
+    NewsQueue(ModelledView view, Referee referee) {
         this.view = view;
         this.referee = referee;
     }
@@ -90,7 +90,7 @@ final class NewsQueue {
      *
      * @param deaths how many members died in the same instant, so that n may count them or not
      */
-    void count(Sends sends, int deaths) {
+    void count(SentMessages sends, int deaths) {
         fullCalls += sends.isAnyFull() ? 1 : 0;
         int limit = limit(view.clusterSize() + deaths);
         sends.forEachCopy((send, claim) -> {

@@ -37,14 +37,14 @@ final class Probe {
     }
 
     /** Whether the target is still ALIVE or SUSPECT at the incarnation that was pinged. */
-    boolean isUnchangedIn(View view) {
+    boolean isUnchangedIn(ModelledView view) {
         return view.get(target.id())
-                .filter(held -> View.isActive(held) && held.incarnation() == target.incarnation())
+                .filter(held -> ModelledView.isActive(held) && held.incarnation() == target.incarnation())
                 .isPresent();
     }
 
     /** The addresses of the members that may be asked to relay it. */
-    List<Address> relayCandidatesIn(View view) {
+    List<Address> relayCandidatesIn(ModelledView view) {
         return view.activeOthers().stream()
                 .filter(member ->
                         member.state() == MemberState.ALIVE && !member.id().equals(target.id()))

@@ -75,8 +75,8 @@ final class SuspicionTimers {
     }
 
     private final GossipConfig config;
-    private final View view;
-    private final Wakeups wakeups;
+    private final ModelledView view;
+    private final ScheduledWakeups wakeups;
     private final Referee referee;
     private final Map<MemberId, Begun> begun = new TreeMap<>();
 
@@ -86,7 +86,7 @@ final class SuspicionTimers {
     /** Suspicions that a claim has ended. If the same suspicion comes again, their timers' effect is unspecified. */
     private final List<Suspicion> outdated = new ArrayList<>();
 
-    SuspicionTimers(GossipConfig config, View view, Wakeups wakeups, Referee referee) {
+    SuspicionTimers(GossipConfig config, ModelledView view, ScheduledWakeups wakeups, Referee referee) {
         this.config = config;
         this.view = view;
         this.wakeups = wakeups;

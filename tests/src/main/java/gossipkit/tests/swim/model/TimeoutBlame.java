@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Part of the SWIM model: chooses the clause to blame when a tick or a timer has changed the view wrongly. */
-record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
+record TimeoutBlame(GossipConfig config, ModelledView view, ProbeJudge probes, SuspicionTimers suspicions) {
 
     /**
      * Returns the clause, if any, that a change from ALIVE to SUSPECT or from SUSPECT to DEAD breaks.
@@ -48,12 +48,12 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
                     : Clause.S6.since("it is the member itself, and has not left");
         } else if (difference.expected().isEmpty()) {
             Member kept = difference.found().orElseThrow();
-            return View.isActive(kept)
+            return ModelledView.isActive(kept)
                     ? Clause.M6_QUEUE_FORGETS_TOO.since("it is unknown or forgotten, and no claim about it has come")
                     : Clause.M6_FORGOTTEN_AFTER_RETENTION.since(retention(kept));
         } else if (difference.found().isEmpty()) {
             Member gone = difference.expected().orElseThrow();
-            return View.isActive(gone)
+            return ModelledView.isActive(gone)
                     ? Clause.M6_ONLY_DEAD_OR_LEFT.since("it is neither DEAD nor LEFT")
                     : Clause.M6_NOT_TOO_EARLY.since(retention(gone));
         } else if (difference.isInContentOnly()) {
@@ -82,7 +82,7 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
         if (old.isPresent()) {
             return Clause.T3_TIMER_OF_ONE_SUSPICION.since(
                     "the suspicion " + Wording.of(old.get()) + ", whose timer is due now, is over");
-        } else if (View.isActive(difference.expected().orElseThrow()) && probes.isProbing(difference.id())) {
+        } else if (ModelledView.isActive(difference.expected().orElseThrow()) && probes.isProbing(difference.id())) {
             return Clause.T1.since("a failed probe can only make it SUSPECT, never DEAD");
         }
         return Clause.T3_ONLY_STATE_CHANGES.since("only a SUSPECT member becomes DEAD, and at the same incarnation");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the table under a SWIM failure: the found view next to the expected one, with the pending deadlines. */
-record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
+record ViewTable(GossipConfig config, ModelledView view, ProbeJudge probes, SuspicionTimers suspicions) {
 
     Holdings beside(List<Member> found) {
         Map<String, String> notes = new HashMap<>();
@@ -36,7 +36,7 @@ record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers 
     private Optional<String> retention(Member member) {
         return Optional.of(member)
                 .filter(gone -> view.get(gone.id()).equals(Optional.of(gone)))
-                .filter(gone -> !View.isActive(gone) && !view.isSelf(gone.id()))
+                .filter(gone -> !ModelledView.isActive(gone) && !view.isSelf(gone.id()))
                 .filter(gone -> config.deadRetention().compareTo(PendingTimers.FOR_EVER) < 0)
                 .map(gone -> "kept until " + ViewText.time(gone.lastUpdate().plus(config.deadRetention())));
     }

@@ -38,11 +38,11 @@ record PoolAdapter(Sites sites, GossipConfig config, Maker maker) implements Pro
         // In the sandbox, each member gets a copy of its generator. Sharing one would give another run there.
         RandomGenerator slowRandom = new SplittableRandom(random.nextLong());
         MembershipProtocol fast = maker.make(MembershipProtocol.class, id, address, config, random, clock);
-        Optional<Bridge> bridge = Optional.empty();
+        Optional<SiteBridge> bridge = Optional.empty();
         if (PoolSimulation.bridgesOf(home).contains(node)) {
             GossipConfig slowConfig = PoolSimulation.slowConfig(config);
             MembershipProtocol slow = maker.make(MembershipProtocol.class, id, address, slowConfig, slowRandom, clock);
-            bridge = Optional.of(new Bridge(fast, slow, home, clock));
+            bridge = Optional.of(new SiteBridge(fast, slow, home, clock));
         }
         return new PoolMember(fast, new OtherSites(fast, sites, home), bridge);
     }

@@ -31,9 +31,9 @@ public final class PoolMember {
 
     private final MembershipProtocol fast;
     private final OtherSites otherSites;
-    private final Optional<Bridge> bridge;
+    private final Optional<SiteBridge> bridge;
 
-    PoolMember(MembershipProtocol fast, OtherSites otherSites, Optional<Bridge> bridge) {
+    PoolMember(MembershipProtocol fast, OtherSites otherSites, Optional<SiteBridge> bridge) {
         this.fast = fast;
         this.otherSites = otherSites;
         this.bridge = bridge;

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The states of one site's members, as a {@link Bridge} publishes them in its metadata: {@code 1-3 ALIVE, 4 DEAD at
+ * The states of one site's members, as a {@link SiteBridge} publishes them in its metadata: {@code 1-3 ALIVE, 4 DEAD at
  * 21500 ms}. A suspect counts as ALIVE, so suspicions stay in their site.
  *
  * @param members the text before the time

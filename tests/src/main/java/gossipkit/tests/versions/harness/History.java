@@ -217,7 +217,7 @@ public final class History {
 
     /** Compares what a replica shows, and returns what it knows. */
     private Context look(String replica) {
-        Inspection inspection = inspection(replica);
+        RegisterChecker inspection = inspection(replica);
         inspection.read(unseen.remove(replica), reborn.contains(replica));
         if (withStates) {
             inspection.state();
@@ -225,8 +225,8 @@ public final class History {
         return past.known(replica);
     }
 
-    private Inspection inspection(String replica) {
-        Inspection inspection = new Inspection(referee, replica, register(replica), past.state(replica));
+    private RegisterChecker inspection(String replica) {
+        RegisterChecker inspection = new RegisterChecker(referee, replica, register(replica), past.state(replica));
         Holdings.offer(inspection::holdings);
         return inspection;
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MoveTest {
 
     private static History ofRows(Row... rows) {
-        return new Setup(Stream.of(rows).map(Move::ofRow).toList()).history();
+        return new GroupSetup(Stream.of(rows).map(Move::ofRow).toList()).history();
     }
 
     private static Row setting(String type, int who, long value) {

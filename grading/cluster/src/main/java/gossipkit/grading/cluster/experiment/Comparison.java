@@ -6,7 +6,7 @@ import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
-import gossipkit.grading.cluster.simulation.SiteKey;
+import gossipkit.grading.cluster.simulation.SiteScenarioKeys;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.simulation.SimulatedLab;
@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 public record Comparison(String key, Map<String, Scenario> byValue, Map<String, List<CrashDrill>> drills) {
 
     /** What {@code --compare} without a value means in a scenario with sites. */
-    public static final String TOPOLOGIES = SiteKey.TOPOLOGY.word() + "=" + SiteKey.FLAT + "," + SiteKey.POOLS;
+    public static final String TOPOLOGIES =
+            SiteScenarioKeys.TOPOLOGY.word() + "=" + SiteScenarioKeys.FLAT + "," + SiteScenarioKeys.POOLS;
 
     private static final String OPTION = "--compare";
 
@@ -49,7 +50,7 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
                 .orElseThrow(
                         () -> new UsageError(OPTION + ": name an option that can be given once, and its values, such"
                                 + " as loss=0%,5%,20%, and not '" + compared + "'"));
-        if (key == SiteKey.SITES) {
+        if (key == SiteScenarioKeys.SITES) {
             throw new UsageError(OPTION + ": sites cannot be compared. To compare sizes, use --sites east,west "
                     + OPTION + " nodes=10,40");
         }
@@ -60,7 +61,7 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
             List<Said> all = Stream.concat(said.stream(), Stream.of(one)).toList();
             Scenario scenario = Scenario.of(lab, all);
             byValue.put(value, scenario);
-            boolean drilled = key == SiteKey.TOPOLOGY && lab instanceof SwimSimulation;
+            boolean drilled = key == SiteScenarioKeys.TOPOLOGY && lab instanceof SwimSimulation;
             drills.put(
                     value, drilled ? CrashDrill.all(lab, all, scenario.sites().orElseThrow()) : List.of());
         }

@@ -1,6 +1,6 @@
 package gossipkit.grading.cluster.memberlist;
 
-import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.tls.HandshakeDiagnosis;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -76,8 +76,8 @@ public record Envelope(String label, Optional<Encryption> encryption) {
     InputStream openRequest(InputStream from) throws IOException {
         PushbackInputStream stream = new PushbackInputStream(from);
         int first = readByte(stream);
-        if (first == Handshakes.FIRST_BYTE) {
-            throw new Mismatch(Mismatch.Layer.TLS, Handshakes.USES_TLS);
+        if (first == HandshakeDiagnosis.FIRST_BYTE) {
+            throw new ClusterMismatch(ClusterMismatch.Layer.TLS, HandshakeDiagnosis.USES_TLS);
         }
         stream.unread(first);
         return openReply(afterLabel(stream));
@@ -91,8 +91,8 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             throw new Malformed("unknown message type " + type);
         }
         if ((type == Type.ENCRYPTED) != encryption.isPresent()) {
-            throw new Mismatch(
-                    Mismatch.Layer.KEY,
+            throw new ClusterMismatch(
+                    ClusterMismatch.Layer.KEY,
                     encryption.isPresent()
                             ? "it does not encrypt its messages. Start this node without --encrypt."
                             : "it encrypts its messages. Give the cluster's key with --encrypt.");
@@ -118,21 +118,21 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             stream.unread(type);
         }
         if (!Arrays.equals(theirs, labelBytes())) {
-            throw new Mismatch(
-                    Mismatch.Layer.LABEL,
+            throw new ClusterMismatch(
+                    ClusterMismatch.Layer.LABEL,
                     "it has " + describe(new String(theirs, StandardCharsets.UTF_8)) + ", but this node has "
                             + describeLabel() + ". If both belong to one cluster, check --label.");
         }
         return stream;
     }
 
-    private byte[] decrypt(byte[] message, byte... authenticated) throws Mismatch {
+    private byte[] decrypt(byte[] message, byte... authenticated) throws ClusterMismatch {
         try {
             return encryption.orElseThrow().decrypt(message, authenticated);
         } catch (Malformed e) {
             // A member that is too old for labels encrypts its error reply without ours, which looks like another key.
-            throw new Mismatch(
-                    Mismatch.Layer.KEY,
+            throw new ClusterMismatch(
+                    ClusterMismatch.Layer.KEY,
                     label.isEmpty()
                             ? "it does not use this node's key. Check --encrypt."
                             : "it does not use this node's key, or is too old for labels. Check --encrypt and --label.");

@@ -3,7 +3,7 @@ package gossipkit.grading.cluster.memberlist;
 import java.io.IOException;
 
 /** Bytes that no member sends, or that this one has no key for. */
-public sealed class Malformed extends IOException permits Mismatch {
+public sealed class Malformed extends IOException permits ClusterMismatch {
 
     private static final long serialVersionUID = 1L;
 

@@ -34,7 +34,7 @@ public final class PacketReader {
 
     private final Envelope envelope;
 
-    /** @param envelope that of the cluster: a message in any other is a {@link Mismatch} */
+    /** @param envelope that of the cluster: a message in any other is a {@link ClusterMismatch} */
     public PacketReader(Envelope envelope) {
         this.envelope = envelope;
     }

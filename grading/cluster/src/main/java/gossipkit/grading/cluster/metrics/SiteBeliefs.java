@@ -45,7 +45,7 @@ final class SiteBeliefs implements ClusterState.Follower {
     }
 
     void see(TraceEvent event) {
-        Alarm.of(event, state)
+        FailureAlarm.of(event, state)
                 .filter(alarm -> alarm.state() == MemberState.SUSPECT && alarm.isFalse() && !alarm.adopted())
                 .filter(alarm -> areApart(alarm.who(), alarm.about()))
                 .ifPresent(alarm -> falseSuspicions++);

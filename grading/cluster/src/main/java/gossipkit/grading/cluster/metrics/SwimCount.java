@@ -24,7 +24,7 @@ final class SwimCount {
 
     /** @param split whether the network is split now */
     void see(TraceEvent event, boolean split) {
-        Alarm.of(event, state).ifPresent(alarm -> {
+        FailureAlarm.of(event, state).ifPresent(alarm -> {
             if (alarm.isFalse()) {
                 falseAlarms.add(alarm.state(), alarm.adopted(), split);
             } else if (alarm.state() == MemberState.SUSPECT) {

@@ -23,14 +23,14 @@ public final class ChaosTrial {
 
     private final LocalCluster cluster;
     private final Consumer<String> screen;
-    private final Optional<Stranger> stranger;
+    private final Optional<UncertifiedClient> stranger;
     private boolean fine = true;
 
     /**
      * @param stranger tries to join, if the cluster should keep strangers out
      * @param screen gets a line for each thing that went wrong
      */
-    public ChaosTrial(LocalCluster cluster, Optional<Stranger> stranger, Consumer<String> screen) {
+    public ChaosTrial(LocalCluster cluster, Optional<UncertifiedClient> stranger, Consumer<String> screen) {
         this.stranger = stranger;
         this.cluster = cluster;
         this.screen = screen;
@@ -76,10 +76,10 @@ public final class ChaosTrial {
         return cluster.members().stream().mapToLong(MemberProcess::refutations).sum();
     }
 
-    private void keepOut(Stranger intruder) {
+    private void keepOut(UncertifiedClient intruder) {
         List<String> deceived = cluster.members().stream()
                 .filter(member -> intruder.joins(member.address())
-                        || member.beliefOf(Stranger.NAME).isPresent())
+                        || member.beliefOf(UncertifiedClient.NAME).isPresent())
                 .map(MemberProcess::name)
                 .toList();
         line(

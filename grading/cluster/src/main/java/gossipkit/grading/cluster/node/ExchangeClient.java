@@ -1,15 +1,15 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.memberlist.ClusterMismatch;
 import gossipkit.grading.cluster.memberlist.Envelope;
-import gossipkit.grading.cluster.memberlist.Frame;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
-import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
 import gossipkit.grading.cluster.memberlist.PacketWriter;
-import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.memberlist.TlsFrame;
+import gossipkit.grading.cluster.tls.HandshakeDiagnosis;
 import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.net.Address;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class ExchangeClient {
     private final Optional<MutualTls> tls;
     private final Traffic traffic;
     private final Duration timeout;
-    private final Connections open = new Connections(Integer.MAX_VALUE);
+    private final BoundedConnections open = new BoundedConnections(Integer.MAX_VALUE);
 
     ExchangeClient(Envelope envelope, Optional<MutualTls> tls, Traffic traffic, Duration timeout) {
         this.envelope = envelope;
@@ -72,7 +72,7 @@ final class ExchangeClient {
         } catch (SocketTimeoutException e) {
             throw silence(e);
         } catch (IOException e) {
-            throw new IOException(Handshakes.explain(e).orElse(Handshakes.USES_NO_TLS), e);
+            throw new IOException(HandshakeDiagnosis.explain(e).orElse(HandshakeDiagnosis.USES_NO_TLS), e);
         }
     }
 
@@ -83,18 +83,18 @@ final class ExchangeClient {
     private Optional<Packet> ask(Socket stream, Address to, Exchange mine) throws IOException {
         try {
             if (tls.isPresent()) {
-                stream.getOutputStream().write(Frame.STREAM.bytes());
+                stream.getOutputStream().write(TlsFrame.STREAM.bytes());
             }
             stream.getOutputStream().write(new PacketWriter(envelope).request(mine));
             traffic.send(mine);
             return new PacketReader(envelope).reply(stream.getInputStream());
-        } catch (Mismatch e) {
+        } catch (ClusterMismatch e) {
             throw e;
         } catch (Malformed e) {
             throw new IOException("its answer is not a memberlist message (" + e.getMessage() + "). " + CHECK_PORT, e);
         } catch (SocketTimeoutException e) {
             // Older Alertmanagers leave a connection without TLS open, and say nothing.
-            throw tls.isEmpty() && usesTls(to) ? new IOException(Handshakes.USES_TLS, e) : silence(e);
+            throw tls.isEmpty() && usesTls(to) ? new IOException(HandshakeDiagnosis.USES_TLS, e) : silence(e);
         } catch (IOException e) {
             throw new IOException(whyClosed(to, e), e);
         }
@@ -104,16 +104,16 @@ final class ExchangeClient {
     private String whyClosed(Address to, IOException failure) {
         String closed = "it closed the connection without an answer. ";
         if (tls.isEmpty()) {
-            return usesTls(to) ? Handshakes.USES_TLS : closed + labelAdvice();
+            return usesTls(to) ? HandshakeDiagnosis.USES_TLS : closed + labelAdvice();
         }
         // TLS 1.3 refuses a certificate after the handshake, and a reset may overtake that message.
-        return Handshakes.explain(failure).orElse(closed + "Check --tls-cert and --label.");
+        return HandshakeDiagnosis.explain(failure).orElse(closed + "Check --tls-cert and --label.");
     }
 
     private boolean usesTls(Address to) {
         try (Socket probe = new Socket()) {
             connect(probe, to);
-            return Handshakes.answersHello(probe);
+            return HandshakeDiagnosis.answersHello(probe);
         } catch (IOException hungUp) {
             return false;
         }

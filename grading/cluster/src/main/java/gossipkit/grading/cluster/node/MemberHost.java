@@ -1,6 +1,6 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.grading.cluster.memberlist.ClusterMismatch;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.node.Bridge.Delivery;
@@ -46,7 +46,7 @@ final class MemberHost {
     private final Network network;
     private final GuardedProtocol protocol;
     private final NodeTrace trace;
-    private final Warnings warnings;
+    private final PeerWarnings warnings;
     /** Who asked to be told if another member does not answer, and under which number. */
     private final Map<Long, Address> promisedNacks = new HashMap<>();
 
@@ -57,7 +57,7 @@ final class MemberHost {
         this.settings = settings;
         this.listener = listener;
         this.loop = loop;
-        warnings = new Warnings(listener::told);
+        warnings = new PeerWarnings(listener::told);
         protocol = new GuardedProtocol(settings.name().value(), listener::failed);
         hearsay = new Hearsay(settings.name().value(), settings.address(), application::versions);
         bridge = new Bridge(settings.name(), settings.address(), hearsay);
@@ -220,7 +220,7 @@ final class MemberHost {
         }
 
         @Override
-        public void mismatch(String host, Mismatch why) {
+        public void mismatch(String host, ClusterMismatch why) {
             loop.execute(() -> warnings.mismatch(host, why));
         }
 

@@ -1,8 +1,8 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.memberlist.ClusterMismatch;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
-import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
@@ -59,7 +59,7 @@ final class Network implements Transport.Inbound, AutoCloseable {
         Optional<Packet> answer(Address from, Packet packet);
 
         /** A message was dropped because of its label, its key or TLS. */
-        void mismatch(String host, Mismatch why);
+        void mismatch(String host, ClusterMismatch why);
     }
 
     /**
@@ -111,7 +111,7 @@ final class Network implements Transport.Inbound, AutoCloseable {
             List<Packet> packets = reader.datagram(datagram);
             packets.forEach(traffic::receive);
             receiver.receive(from, packets);
-        } catch (Mismatch e) {
+        } catch (ClusterMismatch e) {
             mismatch(IpAddress.socket(from).getAddress(), e);
         } catch (Malformed e) {
             traffic.refuse(DropReason.MALFORMED);
@@ -163,18 +163,19 @@ final class Network implements Transport.Inbound, AutoCloseable {
                     .filter(one -> !isCut(one));
             packet.ifPresent(traffic::receive);
             return packet.flatMap(one -> receiver.answer(from, one));
-        } catch (Mismatch e) {
+        } catch (ClusterMismatch e) {
             mismatch(stream.getInetAddress(), e);
             // Like memberlist: another cluster gets no answer, a member with the wrong key gets an error.
-            return e.layer() == Mismatch.Layer.KEY
+            return e.layer() == ClusterMismatch.Layer.KEY
                     ? Optional.of(new Packet.Refusal("the encryption keys differ"))
                     : Optional.empty();
         }
     }
 
     @Override
-    public void mismatch(InetAddress sender, Mismatch why) {
-        traffic.refuse(why.layer() == Mismatch.Layer.TLS ? DropReason.TLS_MISMATCH : DropReason.WRONG_LABEL_OR_KEY);
+    public void mismatch(InetAddress sender, ClusterMismatch why) {
+        traffic.refuse(
+                why.layer() == ClusterMismatch.Layer.TLS ? DropReason.TLS_MISMATCH : DropReason.WRONG_LABEL_OR_KEY);
         receiver.mismatch(sender.getHostAddress(), why);
     }
 

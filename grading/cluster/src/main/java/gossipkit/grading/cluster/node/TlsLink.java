@@ -1,7 +1,7 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Frame;
 import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.cluster.memberlist.TlsFrame;
 import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
@@ -21,8 +21,8 @@ final class TlsLink {
     private final Address to;
     private final MutualTls tls;
     private final Traffic traffic;
-    private final Connections connecting = new Connections(1);
-    private final Connections connected = new Connections(1);
+    private final BoundedConnections connecting = new BoundedConnections(1);
+    private final BoundedConnections connected = new BoundedConnections(1);
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             0,
             1,
@@ -41,7 +41,7 @@ final class TlsLink {
     }
 
     /** @throws IOException if too many frames are waiting */
-    void send(Frame frame) throws IOException {
+    void send(TlsFrame frame) throws IOException {
         try {
             writer.execute(() -> write(frame));
         } catch (RejectedExecutionException e) {
@@ -51,7 +51,7 @@ final class TlsLink {
         }
     }
 
-    private void write(Frame frame) {
+    private void write(TlsFrame frame) {
         try {
             if (!isOpen()) {
                 secure = connect();

@@ -1,10 +1,10 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Frame;
+import gossipkit.grading.cluster.memberlist.ClusterMismatch;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
-import gossipkit.grading.cluster.memberlist.Mismatch;
-import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.memberlist.TlsFrame;
+import gossipkit.grading.cluster.tls.HandshakeDiagnosis;
 import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node's transport over mutual TLS, compatible with Alertmanager: datagrams are {@link Frame}s on a persistent
+ * A node's transport over mutual TLS, compatible with Alertmanager: datagrams are {@link TlsFrame}s on a persistent
  * connection in each direction. Each connection has its own thread, so a slow member delays no other.
  */
 final class TlsTransport implements Transport {
@@ -38,8 +38,8 @@ final class TlsTransport implements Transport {
     private final MutualTls tls;
     private final Traffic traffic;
     private final ServerSocket server;
-    private final Connections handshakes = new Connections(HANDSHAKES_MAX);
-    private final Connections members = new Connections(CONNECTIONS_MAX);
+    private final BoundedConnections handshakes = new BoundedConnections(HANDSHAKES_MAX);
+    private final BoundedConnections members = new BoundedConnections(CONNECTIONS_MAX);
     private final Map<Address, TlsLink> links = new LinkedHashMap<>(16, 0.75f, true);
 
     /** @throws IOException if the port cannot be bound */
@@ -90,7 +90,7 @@ final class TlsTransport implements Transport {
     private Optional<Socket> admit(Socket connection, Inbound inbound) throws IOException {
         try {
             return Optional.of(shakeHands(connection));
-        } catch (Mismatch e) {
+        } catch (ClusterMismatch e) {
             inbound.mismatch(connection.getInetAddress(), e);
             hangUp(connection);
             return Optional.empty();
@@ -101,7 +101,7 @@ final class TlsTransport implements Transport {
     private static void hangUp(Socket connection) {
         try {
             connection.shutdownOutput();
-            connection.getInputStream().readNBytes(Frame.BYTES_MAX);
+            connection.getInputStream().readNBytes(TlsFrame.BYTES_MAX);
         } catch (IOException e) {
             // The peer has gone already, or its time for the handshake is over.
         }
@@ -109,26 +109,26 @@ final class TlsTransport implements Transport {
 
     private Socket shakeHands(Socket connection) throws IOException {
         byte[] first = connection.getInputStream().readNBytes(1);
-        if (first.length == 1 && first[0] != Handshakes.FIRST_BYTE) {
-            throw new Mismatch(Mismatch.Layer.TLS, Handshakes.USES_NO_TLS);
+        if (first.length == 1 && first[0] != HandshakeDiagnosis.FIRST_BYTE) {
+            throw new ClusterMismatch(ClusterMismatch.Layer.TLS, HandshakeDiagnosis.USES_NO_TLS);
         }
         try {
             return tls.accept(connection, new ByteArrayInputStream(first));
         } catch (IOException e) {
-            throw Handshakes.explain(e)
-                    .<IOException>map(advice -> new Mismatch(Mismatch.Layer.TLS, advice))
+            throw HandshakeDiagnosis.explain(e)
+                    .<IOException>map(advice -> new ClusterMismatch(ClusterMismatch.Layer.TLS, advice))
                     .orElse(e);
         }
     }
 
     private void readFrames(Socket connection, Socket secure, Inbound inbound) throws IOException {
         secure.setSoTimeout(IDLE_MILLIS);
-        Optional<Frame> frame = Frame.read(secure.getInputStream());
-        while (frame.filter(Frame::isPacket).isPresent()) {
+        Optional<TlsFrame> frame = TlsFrame.read(secure.getInputStream());
+        while (frame.filter(TlsFrame::isPacket).isPresent()) {
             inbound.datagram(
                     sender(frame.get(), connection.getInetAddress()),
                     frame.get().datagram().toArray());
-            frame = Frame.read(secure.getInputStream());
+            frame = TlsFrame.read(secure.getInputStream());
         }
         if (frame.isPresent()) {
             members.closeAfter(connection, 3L * PATIENCE_MILLIS);
@@ -137,7 +137,7 @@ final class TlsTransport implements Transport {
     }
 
     /** The sender's address. A wildcard address in the frame is replaced with that of the connection. */
-    private static Address sender(Frame frame, InetAddress connectedFrom) throws Malformed {
+    private static Address sender(TlsFrame frame, InetAddress connectedFrom) throws Malformed {
         try {
             Address named = Address.parse(frame.sender());
             InetAddress host = IpAddress.socket(named).getAddress();
@@ -156,7 +156,7 @@ final class TlsTransport implements Transport {
             throw new IOException("the node has ended");
         }
         links.computeIfAbsent(to, first -> new TlsLink(to, tls, traffic))
-                .send(new Frame(true, own.toString(), Bytes.of(datagram)));
+                .send(new TlsFrame(true, own.toString(), Bytes.of(datagram)));
         if (links.size() > CONNECTIONS_MAX) {
             links.remove(links.keySet().iterator().next()).close();
         }

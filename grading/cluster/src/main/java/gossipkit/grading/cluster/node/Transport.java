@@ -1,6 +1,6 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.grading.cluster.memberlist.ClusterMismatch;
 import gossipkit.net.Address;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,7 +22,7 @@ interface Transport extends Closeable {
         void stream(Socket stream);
 
         /** Reports a sender that does not belong to this cluster. */
-        void mismatch(InetAddress sender, Mismatch why);
+        void mismatch(InetAddress sender, ClusterMismatch why);
     }
 
     void start(Inbound inbound);

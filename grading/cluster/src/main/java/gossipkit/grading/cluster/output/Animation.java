@@ -36,7 +36,7 @@ public record Animation(
         Rows counts,
         Messages messages,
         List<Mark> marks,
-        List<Cut> partitions,
+        List<ActivePartitions> partitions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteLayout> sites) {
 
     /** The number of whoever takes no part. */
@@ -77,7 +77,7 @@ public record Animation(
                 recording.counts(),
                 new Messages(numbers, recording.lab().words(), recording.events()),
                 Mark.all(recording.events(), recording.lab()),
-                Cut.all(recording.events(), numbers),
+                ActivePartitions.all(recording.events(), numbers),
                 sites);
     }
 

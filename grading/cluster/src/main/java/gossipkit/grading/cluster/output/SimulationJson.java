@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.cluster.metrics.Round;
 import gossipkit.grading.cluster.metrics.SiteCounts;
 import gossipkit.grading.cluster.simulation.ClusterRun;
-import gossipkit.grading.cluster.simulation.SiteKey;
+import gossipkit.grading.cluster.simulation.SiteScenarioKeys;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.sim.SimulationSettings;
 import java.util.List;
@@ -52,7 +52,8 @@ public final class SimulationJson {
                 .put("members", run.scenario().lab().text(run.scenario().config()));
         run.scenario()
                 .sites()
-                .ifPresent(sites -> node.put("topology", run.scenario().hasPools() ? SiteKey.POOLS : SiteKey.FLAT)
+                .ifPresent(sites -> node.put(
+                                "topology", run.scenario().hasPools() ? SiteScenarioKeys.POOLS : SiteScenarioKeys.FLAT)
                         .put("wanLatencyMinMillis", sites.latencyMin().toMillis())
                         .put("wanLatencyMaxMillis", sites.latencyMax().toMillis())
                         .put("wanLoss", sites.loss())

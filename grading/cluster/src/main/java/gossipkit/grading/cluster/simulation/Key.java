@@ -23,7 +23,7 @@ public record Key(
 
     /** All of them, in the order in which they are read: what comes later may depend on what came before. */
     public static List<Key> all() {
-        return Stream.of(ScenarioKey.BASICS, SiteKey.ALL, SettingKey.all(), ScenarioKey.FAULTS)
+        return Stream.of(ScenarioKey.BASICS, SiteScenarioKeys.ALL, SettingKey.all(), ScenarioKey.FAULTS)
                 .flatMap(List::stream)
                 .toList();
     }

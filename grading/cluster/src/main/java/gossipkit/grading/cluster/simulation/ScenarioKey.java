@@ -71,7 +71,7 @@ public final class ScenarioKey {
                 form,
                 meaning + " Repeatable.",
                 true,
-                (run, text) -> run.with(fault.apply(SiteList.expand(text, run.sites()))));
+                (run, text) -> run.with(fault.apply(SiteListParser.expand(text, run.sites()))));
     }
 
     private static int members(String text) {

@@ -35,10 +35,10 @@ class EnvelopeTest {
         PacketWriter writer = new PacketWriter(labelled(theirs));
         PacketReader reader = new PacketReader(labelled(ours));
         assertThatThrownBy(() -> reader.datagram(writer.datagrams(List.of(ACK)).get(0)))
-                .isInstanceOf(Mismatch.class)
+                .isInstanceOf(ClusterMismatch.class)
                 .hasMessageContainingAll(theirs, ours, "--label");
         assertThatThrownBy(() -> reader.request(new ByteArrayInputStream(writer.request(ACK))))
-                .isInstanceOf(Mismatch.class);
+                .isInstanceOf(ClusterMismatch.class);
     }
 
     /** memberlist authenticates the label of a datagram; on a stream, the type, the length and then the label. */

@@ -7,7 +7,7 @@ import gossipkit.grading.cluster.memberlist.Encryption;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
-import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.tls.HandshakeDiagnosis;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import java.io.IOException;
@@ -89,7 +89,7 @@ class JoinFailureTest {
                     .submit(() -> client(Duration.ofSeconds(3)).exchange(addressOf(server), QUESTION));
             try (Socket plain = server.accept();
                     Socket probe = server.accept()) {
-                probe.getOutputStream().write(Handshakes.FIRST_BYTE);
+                probe.getOutputStream().write(HandshakeDiagnosis.FIRST_BYTE);
 
                 assertThatThrownBy(answer::get).hasMessageContaining("it uses TLS");
             }
@@ -112,7 +112,7 @@ class JoinFailureTest {
     @Test
     void aCauseIsToldOnceAndAgainWhenItChanges() {
         List<String> told = new ArrayList<>();
-        Warnings warnings = new Warnings(told::add);
+        PeerWarnings warnings = new PeerWarnings(told::add);
         Address seed = Address.parse("127.0.0.1:7946");
         warnings.exchangeFailed(seed, new IOException("closed"));
         warnings.exchangeFailed(seed, new CompletionException(new IOException("closed")));

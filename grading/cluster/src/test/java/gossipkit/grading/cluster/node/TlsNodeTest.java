@@ -3,7 +3,7 @@ package gossipkit.grading.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Envelope;
-import gossipkit.grading.cluster.memberlist.Frame;
+import gossipkit.grading.cluster.memberlist.TlsFrame;
 import gossipkit.grading.cluster.tls.TestCertificates;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
@@ -95,7 +95,7 @@ class TlsNodeTest {
 
     @Test
     void theStrangerGetsIntoAPlainClusterOnly() throws Exception {
-        Stranger stranger = new Stranger(Envelope.PLAIN, TestCertificates.of("member"));
+        UncertifiedClient stranger = new UncertifiedClient(Envelope.PLAIN, TestCertificates.of("member"));
         try (TestNode secure = new TestNode("secure", "member");
                 TestNode plain = new TestNode("plain")) {
             assertThat(stranger.joins(secure.address())).isFalse();
@@ -140,7 +140,7 @@ class TlsNodeTest {
 
     private static boolean isRefused(TlsLink link) {
         try {
-            link.send(new Frame(true, "127.0.0.1:1", Bytes.of()));
+            link.send(new TlsFrame(true, "127.0.0.1:1", Bytes.of()));
             return false;
         } catch (IOException tooSlow) {
             return true;

@@ -107,13 +107,13 @@ final class TapeRecorder implements Suite.Interceptor {
         Object[] arguments = Stream.of(given).map(RecordedMember::repeatable).toArray();
         InstantSource clock = RecordedMember.clockAmong(arguments);
         int member = tape.addMember(part, arguments, clock.instant());
-        Answer made = Answer.of(() -> instances.make(arguments));
+        CallOutcome made = CallOutcome.of(() -> instances.make(arguments));
         if (made.thrown() != null || hasArray(arguments)) {
             tape.markUnreplayable();
         }
         InvocationHandler object = (InvocationHandler) made.deliver();
         return (proxy, method, values) -> {
-            Answer answer = Answer.of(() -> object.invoke(proxy, method, values));
+            CallOutcome answer = CallOutcome.of(() -> object.invoke(proxy, method, values));
             if (tape != current || values != null && hasArray(values)) {
                 tape.markUnreplayable();
                 current.markUnreplayable();

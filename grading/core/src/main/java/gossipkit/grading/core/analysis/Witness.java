@@ -1,7 +1,7 @@
 package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.result.Mismatch;
+import gossipkit.grading.core.result.ValueMismatch;
 import java.util.Optional;
 
 /**
@@ -29,5 +29,6 @@ public record Witness(String check, String method, long calls, Optional<Witness.
      * @param diagram the run on the mutant up to that call, as text
      * @param token the replay token of the run
      */
-    public record Run(long length, String call, Optional<Mismatch> answers, Optional<String> diagram, String token) {}
+    public record Run(
+            long length, String call, Optional<ValueMismatch> answers, Optional<String> diagram, String token) {}
 }

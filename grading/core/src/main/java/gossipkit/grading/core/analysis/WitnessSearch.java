@@ -9,9 +9,9 @@ import gossipkit.grading.core.engine.SamplePlayer;
 import gossipkit.grading.core.engine.Thrown;
 import gossipkit.grading.core.explanation.Minimisation;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.story.Story;
@@ -30,11 +30,11 @@ final class WitnessSearch {
 
     private static final int ANSWER_CHARS_MAX = 600;
 
-    private final Shadow shadow;
+    private final ShadowedMutant shadow;
     private final SamplePlayer player;
     private final List<Found> found = new ArrayList<>();
-    private Shadow.Difference difference;
-    private Mismatch answers;
+    private ShadowedMutant.Difference difference;
+    private ValueMismatch answers;
     private Supplier<Story> story;
 
     /** @param length the number of the call that differs */
@@ -45,7 +45,7 @@ final class WitnessSearch {
         }
     }
 
-    WitnessSearch(Shadow shadow, SamplePlayer player) {
+    WitnessSearch(ShadowedMutant shadow, SamplePlayer player) {
         this.shadow = shadow;
         this.player = player;
     }
@@ -113,17 +113,18 @@ final class WitnessSearch {
         });
     }
 
-    private static String call(Shadow.Difference difference) {
+    private static String call(ShadowedMutant.Difference difference) {
         return difference.call() + (difference.member().equals(CallName.NAMELESS) ? "" : " of " + difference.member());
     }
 
-    private static Mismatch answers(Shadow.Difference difference) {
-        Answer original = difference.original();
-        Answer mutant = difference.mutant();
-        return Mismatch.of(text(original, mutant), text(mutant, original)).within(ANSWER_CHARS_MAX, ANSWER_CHARS_MAX);
+    private static ValueMismatch answers(ShadowedMutant.Difference difference) {
+        CallOutcome original = difference.original();
+        CallOutcome mutant = difference.mutant();
+        return ValueMismatch.of(text(original, mutant), text(mutant, original))
+                .within(ANSWER_CHARS_MAX, ANSWER_CHARS_MAX);
     }
 
-    private static String text(Answer answer, Answer other) {
+    private static String text(CallOutcome answer, CallOutcome other) {
         if (answer.thrown() != null) {
             return "throws " + Thrown.typeOf(answer.thrown());
         }

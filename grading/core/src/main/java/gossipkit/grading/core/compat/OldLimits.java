@@ -1,10 +1,10 @@
 package gossipkit.grading.core.compat;
 
 import gossipkit.grading.core.imported.CheckSandbox;
-import gossipkit.grading.core.imported.ClassRun;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.imported.Strictness;
+import gossipkit.grading.core.imported.TestClassRun;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -37,7 +37,7 @@ public final class OldLimits implements Strictness {
             List<Usage> used = new ArrayList<>();
             for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
                 CheckAnswer answer =
-                        new ClassRun(check, subject, process, 1, CallLimits.times(lab.limitFactor())).answer(0);
+                        new TestClassRun(check, subject, process, 1, CallLimits.times(lab.limitFactor())).answer(0);
                 if (answer.ending().kind().isCutOff()) {
                     return false;
                 }

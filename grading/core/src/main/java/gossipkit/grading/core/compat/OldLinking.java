@@ -28,7 +28,7 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Gives a failed test of an {@link OldImport} a second run. Release 1.3.0 compiled tests against the reference's
+ * Gives a failed test of an {@link LegacyImportReader} a second run. Release 1.3.0 compiled tests against the reference's
  * declarations, and 1.4.0 against the submission. Each accepts correct code that the other refuses, so either counts.
  */
 public final class OldLinking implements Rerun {
@@ -61,7 +61,7 @@ public final class OldLinking implements Rerun {
         if (stubs.values().stream().map(ClassFiles::parse).allMatch(stub -> isSame(stub, parse(stub.name, subject)))) {
             return Optional.empty();
         }
-        Bridges bridges = new Bridges(subject.classes());
+        BridgeMethods bridges = new BridgeMethods(subject.classes());
         stubs.replaceAll((name, bytes) -> ClassFiles.edited(bytes, stub -> {
             bridges.removeMissing(stub);
             copyFields(subject, stub);

@@ -53,7 +53,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(at(diagnostic, sentence(diagnostic) + excerpt(diagnostic)));
             String message = diagnostic.getMessage(Locale.ENGLISH);
-            Optional<String> newerJava = NewerJava.causeOf(message, lineOf(diagnostic), release);
+            Optional<String> newerJava = NewerJavaErrors.causeOf(message, lineOf(diagnostic), release);
             if (diagnostic.getSource() instanceof SourceText source) {
                 String text = newerJava.orElse(sentence(diagnostic));
                 located.add(new Located(

@@ -2,7 +2,7 @@ package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,10 +25,10 @@ public record DefaultPackage(SortedMap<String, String> files, List<String> remar
         String target = SubjectPackage.ofLearners(lab);
         String line = "package " + target + ";";
         Set<String> declared = new HashSet<>();
-        texts.values().forEach(text -> declared.addAll(Outline.of(text).qualifiedTypes()));
+        texts.values().forEach(text -> declared.addAll(SourceOutline.of(text).qualifiedTypes()));
         DefaultPackage moved = new DefaultPackage(new TreeMap<>(texts), new ArrayList<>());
         texts.forEach((name, text) -> {
-            Outline outline = Outline.of(text);
+            SourceOutline outline = SourceOutline.of(text);
             if (outline.packageName().isEmpty()
                     && outline.types().stream().noneMatch(type -> declared.contains(target + "." + type))) {
                 moved.files.put(name, line + " " + text);

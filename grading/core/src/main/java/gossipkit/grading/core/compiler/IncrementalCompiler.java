@@ -37,7 +37,7 @@ public final class IncrementalCompiler {
 
     /** Empty for a lab whose tests are compiled against each subject. */
     public static Optional<IncrementalCompiler> of(SubjectSources original) throws Ungradable {
-        return LabKind.of(original.lab()) instanceof BuiltInKind
+        return LabKind.of(original.lab()) instanceof BuiltInLabKind
                 ? Optional.of(new IncrementalCompiler(original))
                 : Optional.empty();
     }

@@ -4,7 +4,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -24,7 +24,7 @@ public interface LabKind {
     interface Factory extends Function<Lab, LabKind> {}
 
     static LabKind of(Lab lab) {
-        return lab.choose(Factory.class, BuiltInKind::new).apply(lab);
+        return lab.choose(Factory.class, BuiltInLabKind::new).apply(lab);
     }
 
     Lab lab();
@@ -45,17 +45,17 @@ public interface LabKind {
     }
 
     /** The full names by which the lab knows the types of a file. */
-    default List<String> typesOf(Outline file) {
+    default List<String> typesOf(SourceOutline file) {
         return file.qualifiedTypes();
     }
 
     /** Whether a file declares nothing but given types. */
-    default boolean isGiven(Outline file) {
+    default boolean isGiven(SourceOutline file) {
         return !file.types().isEmpty() && lab().project().outline().given().containsAll(typesOf(file));
     }
 
     /** Whether a file with the name of the lab's class declares another class, in a package of its own. */
-    default boolean isNamesake(Outline file) {
+    default boolean isNamesake(SourceOutline file) {
         return false;
     }
 
@@ -78,7 +78,7 @@ public interface LabKind {
 
     /** A source of the lab's class that every working compiler accepts. */
     default String standIn() {
-        return StandIn.source(lab());
+        return LabClassStub.source(lab());
     }
 
     default Duration timeToCompile() {

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.compiler;
 
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.host.Statics;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.InvocationHandler;
@@ -20,7 +20,7 @@ public record LocalMember(Object object, Statics statics, SubmissionLoader submi
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         statics.enter();
         try {
-            return Footprint.isAskedBy(method) ? statics.footprintOf(object) : method.invoke(object, arguments);
+            return HeldObjectCounter.isAskedBy(method) ? statics.footprintOf(object) : method.invoke(object, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         } finally {

@@ -70,13 +70,13 @@ public final class OwnTestsCompiler {
 
     /** As {@link #compile}, but what is forbidden stays. */
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
-        SourceCuts tests = TestSources.of(sources);
+        CompileErrorPruner tests = TestSources.of(sources);
         while (true) {
             CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
             try {
                 SortedMap<String, byte[]> classes = compile(sources, tests.files(), messages);
                 return new CompiledTests(
-                        sources.name(), tests.leftOut(), new UnrelatedCode(sources).testsAndPlaces(), classes);
+                        sources.name(), tests.leftOut(), new UnrelatedTestFinder(sources).testsAndPlaces(), classes);
             } catch (Ungradable why) {
                 if (!tests.cut(messages.located())) {
                     throw why;

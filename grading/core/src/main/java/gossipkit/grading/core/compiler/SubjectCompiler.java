@@ -68,7 +68,7 @@ public final class SubjectCompiler {
 
     /** It takes over a second to cut all tests that the stand-in does not fit, and they cannot explain errors in own files. */
     private void requireWorkingCompiler(SubjectSources sources, boolean errorsInOwnFiles) throws Ungradable {
-        SubjectSources standIn = StandIn.subject(sources.lab());
+        SubjectSources standIn = LabClassStub.subject(sources.lab());
         CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
         try {
             if (errorsInOwnFiles) {
@@ -77,7 +77,7 @@ public final class SubjectCompiler {
                 compileOnce(standIn, messages);
             }
         } catch (Ungradable why) {
-            throw StandIn.failed(sources, why.reason());
+            throw LabClassStub.failed(sources, why.reason());
         }
     }
 

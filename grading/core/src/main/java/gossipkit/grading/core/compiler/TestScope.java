@@ -1,7 +1,7 @@
 package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.tests.purity.Gate;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ public interface TestScope {
     /** The sources that are compiled with the tests, in place of the class under test. */
     default Map<String, String> standIns() {
         // The double slash prevents a clash with the path of a learner's file.
-        return Map.of("kit//" + lab().exercise().file(), StandIn.source(lab()));
+        return Map.of("kit//" + lab().exercise().file(), LabClassStub.source(lab()));
     }
 
     /** The name of the API that tests may call, for error messages. */
@@ -33,13 +33,13 @@ public interface TestScope {
 
     /** Rewrites a test class to use simulated effects, such as the clock. */
     default byte[] simulated(byte[] classFile) {
-        return Simulated.CLOCK.in(classFile);
+        return JdkSimulation.CLOCK.in(classFile);
     }
 
     default Gate gate() {
-        List<String> types = new ArrayList<>(Simulated.CLOCK.types());
+        List<String> types = new ArrayList<>(JdkSimulation.CLOCK.types());
         types.add(OwnTestsCompiler.classUnderTest(lab()));
-        return Simulated.CLOCK.allowedBy(Gate.forTests(lab().vocabulary(), types, Trap.class));
+        return JdkSimulation.CLOCK.allowedBy(Gate.forTests(lab().vocabulary(), types, Trap.class));
     }
 
     /** The lab's classes that the gate must see with the tests, only to know what they declare and inherit. */

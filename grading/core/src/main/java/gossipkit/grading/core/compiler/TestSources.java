@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.CompilerMessages.Located;
 import gossipkit.grading.core.compiler.SourceMembers.Span;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TestLibrary;
@@ -25,18 +25,18 @@ final class TestSources {
     private static final Pattern NOT_VISIBLE = Pattern.compile("cannot find symbol.*|package \\S+ does not exist.*");
 
     private final SubjectSources sources;
-    private final SourceCuts cuts;
+    private final CompileErrorPruner cuts;
     private final TestScope scope;
 
     private TestSources(SubjectSources sources) {
         this.sources = sources;
         LabKind kind = LabKind.of(sources.lab());
         this.scope = kind.testScope();
-        this.cuts = SourceCuts.ofOwnTests(kind.moved(sources.files()), this::reason);
+        this.cuts = CompileErrorPruner.ofOwnTests(kind.moved(sources.files()), this::reason);
     }
 
     /** The tests without the files that cannot be graded, whether or not they compile. */
-    static SourceCuts of(SubjectSources sources) {
+    static CompileErrorPruner of(SubjectSources sources) {
         TestSources tests = new TestSources(sources);
         new TreeMap<>(tests.cuts.files()).forEach((path, text) -> tests.check(new SourceText(path, text)));
         return tests.cuts;
@@ -44,7 +44,7 @@ final class TestSources {
 
     private void check(SourceText file) {
         String text = file.getCharContent(true);
-        Outline outline = Outline.of(text);
+        SourceOutline outline = SourceOutline.of(text);
         Matcher junit4 = JUNIT_4.matcher(text);
         Optional<String> underTest = outline.types().stream()
                 .map(ClassFiles::topLevel)

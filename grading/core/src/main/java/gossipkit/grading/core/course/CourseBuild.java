@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -191,7 +191,7 @@ public final class CourseBuild {
 
     /** In a project, the reference lies among other files. Mutants and PIT need it in a folder of its own. */
     private Path copyOf(SortedMap<String, String> reference) throws IOException {
-        Path folder = cache.resolve(SourceCode.hash(reference).substring(0, DIGITS) + "-reference");
+        Path folder = cache.resolve(SourceNormalizer.hash(reference).substring(0, DIGITS) + "-reference");
         if (!Files.exists(folder)) {
             Map<String, byte[]> files = new TreeMap<>();
             reference.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));

@@ -144,9 +144,9 @@ final class CourseCompiler {
             this.source = source;
         }
 
-        /** A copy with each {@link OldForm} replaced that the errors point at; this unit if there is none. */
+        /** A copy with each {@link LegacyApiRewrite} replaced that the errors point at; this unit if there is none. */
         Unit withoutOldForms(List<Diagnostic<? extends JavaFileObject>> errors) {
-            String text = OldForm.replaceAll(
+            String text = LegacyApiRewrite.replaceAll(
                     source.text(),
                     errors.stream().filter(error -> error.getSource() == this).toList());
             return text.equals(source.text())

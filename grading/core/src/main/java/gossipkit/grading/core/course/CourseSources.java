@@ -3,7 +3,7 @@ package gossipkit.grading.core.course;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -153,11 +153,11 @@ final class CourseSources {
                     .filter(one -> one.labPackage().filter(named::contains).isPresent())
                     .toList();
         }
-        return SourceCode.hash(SourceCode.of(used));
+        return SourceNormalizer.hash(SourceNormalizer.of(used));
     }
 
     private static Stream<String> packagesIn(Source source) {
-        String code = source.isJava() ? SourceCode.ofJava(source.text()) : source.text();
+        String code = source.isJava() ? SourceNormalizer.ofJava(source.text()) : source.text();
         // A check may load a hidden resource by a relative name.
         String absolute = code.replace("\"hidden/", "\"gossipkit/tests/" + source.lab() + "/hidden/");
         return LAB_PACKAGE.matcher(absolute.replace('/', '.')).results().map(MatchResult::group);

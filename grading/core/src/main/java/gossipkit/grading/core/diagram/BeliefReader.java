@@ -44,9 +44,9 @@ final class BeliefReader {
 
     BeliefReader(Story story, List<RecordedCall> recorded) {
         this.story = story;
-        Map<Integer, StoryCalls.Call> calls = StoryCalls.of(story, recorded);
+        Map<Integer, StoryCallMatcher.Call> calls = StoryCallMatcher.of(story, recorded);
         Set<String> membersAndKeys = new HashSet<>();
-        for (StoryCalls.Call call : calls.values()) {
+        for (StoryCallMatcher.Call call : calls.values()) {
             membersAndKeys.add(call.member());
             call.state().ifPresent(state -> membersAndKeys.addAll(state.after().keySet()));
         }
@@ -59,12 +59,12 @@ final class BeliefReader {
         readEvents(calls, delivers);
     }
 
-    private void readEvents(Map<Integer, StoryCalls.Call> calls, boolean delivers) {
+    private void readEvents(Map<Integer, StoryCallMatcher.Call> calls, boolean delivers) {
         // Deliveries to the application survive a restart.
         Map<String, Map<String, String>> delivered = new HashMap<>();
         for (int index = 0; index < story.events().size(); index++) {
             Event event = story.events().get(index);
-            StoryCalls.Call call = calls.get(index);
+            StoryCallMatcher.Call call = calls.get(index);
             if (call != null && delivers && !last.containsKey(call.member())) {
                 believe(event.at(), call.member(), delivered.getOrDefault(call.member(), Map.of()));
             } else if (call != null && !delivers) {

@@ -100,7 +100,7 @@ public record Diagram(
 
     /** The diagram of a run, with what the subject printed and with its recorded calls. */
     public static Optional<Diagram> of(
-            Story story, Optional<String> about, List<Print> prints, List<RecordedCall> calls) {
+            Story story, Optional<String> about, List<CallOutput> prints, List<RecordedCall> calls) {
         return new DiagramReader(story, prints, calls).read(about);
     }
 

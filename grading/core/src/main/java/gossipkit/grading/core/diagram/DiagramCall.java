@@ -28,7 +28,7 @@ public record DiagramCall(
      */
     public record Entry(String name, String value, Optional<String> before) {}
 
-    static DiagramCall of(StoryCalls.Call call) {
+    static DiagramCall of(StoryCallMatcher.Call call) {
         Optional<List<Entry>> all = call.state().map(DiagramCall::entries);
         return new DiagramCall(
                 call.number(),

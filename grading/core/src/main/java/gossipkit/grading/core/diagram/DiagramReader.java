@@ -23,10 +23,10 @@ final class DiagramReader {
     private static final int PRINTED_LINES_MAX = 10;
 
     private final Story story;
-    private final List<Print> prints;
+    private final List<CallOutput> prints;
     private final List<RecordedCall> calls;
 
-    DiagramReader(Story story, List<Print> prints, List<RecordedCall> calls) {
+    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls) {
         this.story = story;
         this.prints = prints;
         this.calls = calls;
@@ -79,7 +79,7 @@ final class DiagramReader {
     private List<PrintedLine> printed(Selection selection) {
         List<PrintedLine> lines = new ArrayList<>();
         for (int index = prints.size() - 1; index >= 0; index--) {
-            Print print = prints.get(index);
+            CallOutput print = prints.get(index);
             if (!print.memberIn(story).map(selection.members()::contains).orElse(true)) {
                 continue;
             }

@@ -38,7 +38,7 @@ record Row(
         Set<String> down,
         String outcome,
         boolean lastCall,
-        Optional<StoryCalls.Call> begins) {
+        Optional<StoryCallMatcher.Call> begins) {
 
     /** The same with what its call came to. */
     Row withOutcome(String text) {
@@ -78,7 +78,7 @@ record Row(
 
     /** What its call has to do with timers; empty if nothing. */
     String timers() {
-        return begins.map(StoryCalls.Call::timers).orElse("");
+        return begins.map(StoryCallMatcher.Call::timers).orElse("");
     }
 
     boolean isInput() {

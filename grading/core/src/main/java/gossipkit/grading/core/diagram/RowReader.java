@@ -23,7 +23,7 @@ final class RowReader {
     private final int lastCall;
 
     /** The calls that no row has taken yet, by event. */
-    private final Map<Integer, StoryCalls.Call> calls;
+    private final Map<Integer, StoryCallMatcher.Call> calls;
 
     private final List<Row> rows = new ArrayList<>();
     private Set<String> down = Set.of();
@@ -32,7 +32,7 @@ final class RowReader {
     private int number;
 
     private RowReader(Story story, List<RecordedCall> recorded) {
-        this.calls = StoryCalls.of(story, recorded);
+        this.calls = StoryCallMatcher.of(story, recorded);
         this.story = story;
         this.fates = new Fates(story.events());
         int last = story.events().size() - 1;
@@ -117,7 +117,7 @@ final class RowReader {
                 || next instanceof Event.Changed changed && changed.member().equals(receiver);
     }
 
-    private Optional<StoryCalls.Call> takeCall(int event) {
+    private Optional<StoryCallMatcher.Call> takeCall(int event) {
         return Optional.ofNullable(calls.remove(isAnswered(event - 1) ? event - 1 : event));
     }
 

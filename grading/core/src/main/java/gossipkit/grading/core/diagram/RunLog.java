@@ -27,7 +27,7 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
      */
     public record Line(long at, String member, String text, boolean printed, boolean last) {}
 
-    public static RunLog of(Story story, List<Print> prints, List<RecordedCall> calls) {
+    public static RunLog of(Story story, List<CallOutput> prints, List<RecordedCall> calls) {
         List<Row> all = RowReader.rows(story, calls, 0);
         int first = Math.max(0, all.size() - STEPS_MAX);
         Map<Integer, List<PrintedLine>> printed = prints.stream()
@@ -47,7 +47,8 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     private static Line step(String unit, Row row, boolean last) {
         // With the acting member as the only column, a row describes each message in words instead of an arrow.
         String said = ShortHashes.in(row.text(row.member().stream().toList()));
-        String text = Diagram.numbered(unit, row.begins().map(StoryCalls.Call::number), Row.joined(said, row.timers()))
+        String text = Diagram.numbered(
+                        unit, row.begins().map(StoryCallMatcher.Call::number), Row.joined(said, row.timers()))
                 .stripTrailing();
         return new Line(row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, last);
     }

@@ -5,7 +5,7 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.TryObjects;
+import gossipkit.grading.core.submission.TryObjectReleaser;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Copies;
 import gossipkit.tests.SharedRuns;
@@ -21,13 +21,13 @@ public final class Binding implements Subject.Maker {
     private final CallSample sample;
     private final boolean local;
     private final SharedRuns sharedRuns;
-    private final TryObjects objects;
+    private final TryObjectReleaser objects;
     private volatile GraderFault fault;
 
     Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample, SharedRuns sharedRuns) {
         this.sharedRuns = sharedRuns;
         this.sample = sample;
-        this.objects = new TryObjects(subject);
+        this.objects = new TryObjectReleaser(subject);
         this.subject = subject;
         this.recorder = recorder;
         this.local = subject.isolation().equals(Isolation.NONE);
@@ -53,7 +53,7 @@ public final class Binding implements Subject.Maker {
         return this;
     }
 
-    TryObjects objects() {
+    TryObjectReleaser objects() {
         return objects;
     }
 

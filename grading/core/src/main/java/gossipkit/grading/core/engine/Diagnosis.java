@@ -6,8 +6,8 @@ import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
-import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
@@ -109,7 +109,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     /** A symptom is a kind of its own, so that shrinking neither loses nor finds a classic mistake. */
     private static Diagnosis ofRule(RuleBroken broken) {
-        Mismatch texts = Mismatch.of(Legible.value(broken.expected()), Legible.value(broken.found()))
+        ValueMismatch texts = ValueMismatch.of(Legible.value(broken.expected()), Legible.value(broken.found()))
                 .within(CHARS_MAX, CHARS_MAX);
         Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
 

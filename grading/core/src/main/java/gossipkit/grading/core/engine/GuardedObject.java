@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.core.submission.Hangs;
+import gossipkit.grading.core.submission.HangCounter;
 import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.CallName;
@@ -131,7 +131,7 @@ public final class GuardedObject implements InvocationHandler {
 
     private Object invokeUnlessItHangs(Object proxy, Method method, Object[] arguments) throws Throwable {
         budget.chargeTo(method);
-        Hangs hangs = budget.hangs();
+        HangCounter hangs = budget.hangs();
         if (budget.cutsShort() && hangs.alwaysHangsIn(method)) {
             throw EndlessCall.stopped("was cut short, since each earlier call of this method has hung");
         }

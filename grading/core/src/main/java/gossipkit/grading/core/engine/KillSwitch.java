@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * Runs the subject on another thread, and goes on without it when it does not return. What counts is what the thread
  * computes: on a loaded machine every run takes longer by the clock. Steps find most slow or endless calls earlier, and
- * {@link gossipkit.grading.remote.host.Waits} most calls that block.
+ * {@link gossipkit.grading.remote.host.BlockingCallGuard} most calls that block.
  */
 public final class KillSwitch {
 

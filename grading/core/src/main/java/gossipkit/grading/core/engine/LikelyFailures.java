@@ -11,7 +11,7 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class LikelyFailures {
     }
 
     /** The first result that is worth showing. Runs of the bonus are kept for a later call if the subject has none. */
-    public Optional<CheckResult> first(Origin subject) {
+    public Optional<CheckResult> first(SubjectOrigin subject) {
         if (untried.isEmpty()) {
             return Optional.empty();
         }

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.net.Address;
 import gossipkit.tests.protocol.Nodes;
 import java.lang.reflect.Array;
@@ -70,7 +70,7 @@ final class MemberProbe {
     }
 
     boolean isQuery(Method method) {
-        return part.queries().contains(method.getName()) || isView(method) || Footprint.isAskedBy(method);
+        return part.queries().contains(method.getName()) || isView(method) || HeldObjectCounter.isAskedBy(method);
     }
 
     private boolean isView(Method method) {

@@ -3,7 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.lab.CheckCode;
+import gossipkit.grading.core.lab.CheckDependencies;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.result.SampleJson;
@@ -128,7 +128,7 @@ public final class PlainRun implements TestExecutionListener {
         try {
             // Classes of two loaders cannot share package-private members, so the lab's harness is loaded anew too.
             Map<String, byte[]> classes =
-                    CheckCode.usedBy(CodeSources.packageOf(test).keySet(), test);
+                    CheckDependencies.usedBy(CodeSources.packageOf(test).keySet(), test);
             classes.replaceAll((name, bytes) -> Instrumentation.untimed(bytes));
             return classes;
         } catch (IOException e) {

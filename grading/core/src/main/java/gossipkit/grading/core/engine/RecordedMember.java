@@ -3,7 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.host.CallName;
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Contract;
 import gossipkit.grading.remote.wire.Contract.Operation;
@@ -88,7 +88,7 @@ public final class RecordedMember {
     }
 
     private void keep(Method method, Object[] given) {
-        if (calls.size() < CALLS_MAX && callsLeft.get() > 0 && !Footprint.isAskedBy(method)) {
+        if (calls.size() < CALLS_MAX && callsLeft.get() > 0 && !HeldObjectCounter.isAskedBy(method)) {
             Operation operation = contract.operation(method);
             calls.add(new Call(operation, copies(operation, given), clock.instant()));
             callsLeft.decrementAndGet();

@@ -2,7 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.CallOutput;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -151,7 +151,7 @@ public final class Replay {
     record Ran(
             Optional<Diagnosis> diagnosis,
             Run run,
-            List<Print> prints,
+            List<CallOutput> prints,
             List<RecordedCall> calls,
             Optional<StateTable> state) {
 

@@ -2,7 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.CallOutput;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.result.StateTable;
@@ -108,7 +108,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** What was printed since the last call has ended comes from the check. */
     void takePrintedByCheck() {
-        takePrinted(CallName.NAMELESS, Print.CHECK);
+        takePrinted(CallName.NAMELESS, CallOutput.CHECK);
     }
 
     private void takePrinted(String object, String call) {
@@ -166,11 +166,11 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     /** What the last calls of that run have printed. */
-    List<Print> prints() {
+    List<CallOutput> prints() {
         takePrintedByCheck();
         return prints.stream()
                 .filter(taken -> taken.run() == run())
-                .map(taken -> new Print(
+                .map(taken -> new CallOutput(
                         taken.moment().get(),
                         Optional.of(taken.object()).filter(name -> !name.equals(CallName.NAMELESS)),
                         taken.call(),

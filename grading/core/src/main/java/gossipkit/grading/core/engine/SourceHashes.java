@@ -2,12 +2,12 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
-import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * For each lab, a hash of the {@link SourceCode code} that decides its grades. Class files would not do, because each
+ * For each lab, a hash of the {@link SourceNormalizer code} that decides its grades. Class files would not do, because each
  * compiler writes other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
  */
 public final class SourceHashes {
@@ -63,7 +63,7 @@ public final class SourceHashes {
                 .map(LAB_CARD::matcher)
                 .filter(Matcher::matches)
                 .forEach(card -> labs.add(card.group(1)));
-        SourceCode.of(files).forEach((path, code) -> {
+        SourceNormalizer.of(files).forEach((path, code) -> {
             String owner = labPackagesIn(path).stream().findFirst().orElse(SHARED);
             packages.computeIfAbsent(owner, any -> new TreeMap<>())
                     .put(path, new Sha256().add(code).hex());
@@ -100,7 +100,7 @@ public final class SourceHashes {
             for (Path file : CourseFolder.files(root.resolve(folder))) {
                 String path = PathOrder.nameIn(root, file);
                 if (path.endsWith(".java") && !path.contains("/gossipkit/exercise/")) {
-                    String code = SourceCode.ofJava(TextFile.read(file).replace("\r\n", "\n"));
+                    String code = SourceNormalizer.ofJava(TextFile.read(file).replace("\r\n", "\n"));
                     hashes.put(path, new Sha256().add(code).hex());
                 }
             }
@@ -116,10 +116,10 @@ public final class SourceHashes {
             SortedMap<String, String> used = sources.usedBy(lab);
             String hidden = "gossipkit/tests/" + lab + "/hidden/";
             used.keySet().removeIf(path -> HIDDEN.matcher(path).matches() && !path.startsWith(hidden));
-            hashes.put(lab, SourceCode.hash(used));
-            hashes.put(lab + CHECKS, SourceCode.hash(withoutGrader(used)));
+            hashes.put(lab, SourceNormalizer.hash(used));
+            hashes.put(lab + CHECKS, SourceNormalizer.hash(withoutGrader(used)));
             used.keySet().removeIf(path -> path.startsWith(hidden));
-            hashes.put(lab + SHOWN, SourceCode.hash(used));
+            hashes.put(lab + SHOWN, SourceNormalizer.hash(used));
         }
         return hashes;
     }
@@ -134,7 +134,7 @@ public final class SourceHashes {
     private SortedMap<String, String> usedBy(String lab) {
         SortedMap<String, String> used = new TreeMap<>();
         List<String> start = List.of(SHARED, "gossipkit." + lab, "gossipkit.tests." + lab);
-        Reachable.from(start, name -> references.getOrDefault(name, Set.of()))
+        GraphSearch.from(start, name -> references.getOrDefault(name, Set.of()))
                 .forEach(name -> used.putAll(packages.getOrDefault(name, new TreeMap<>())));
         return used;
     }

@@ -5,7 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.remote.client.SubjectThrew;
-import gossipkit.grading.remote.host.Recursion;
+import gossipkit.grading.remote.host.RecursionSummary;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -37,7 +37,7 @@ public record Thrown(String type, Optional<String> message, Optional<Place> plac
         boolean byChance = thrown instanceof VirtualMachineError;
         return new Thrown(
                 Harmless.line(name.substring(name.lastIndexOf('.') + 1).replace('$', '.'), CHARS_MAX),
-                Recursion.in(thrown, Thrown::isOfSubject)
+                RecursionSummary.in(thrown, Thrown::isOfSubject)
                         .or(() -> orElse(() -> Optional.ofNullable(thrown.getMessage()), Optional.of("?")))
                         .filter(text -> !byChance || thrown instanceof StackOverflowError)
                         .map(text -> Harmless.line(text, CHARS_MAX)),

@@ -17,11 +17,11 @@ import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.core.suspects.Listing;
-import gossipkit.grading.core.suspects.Probes;
-import gossipkit.grading.core.suspects.Spectrum;
+import gossipkit.grading.core.suspects.CoverageSpectrum;
+import gossipkit.grading.core.suspects.ProbedSubject;
+import gossipkit.grading.core.suspects.SourceListing;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +81,8 @@ final class SuspectSearch {
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
 
-    private static Suspects best(Spectrum spectrum, Probes probes, Origin origin) {
-        Listing listing = new Listing(origin.sources().files());
+    private static Suspects best(CoverageSpectrum spectrum, ProbedSubject probes, SubjectOrigin origin) {
+        SourceListing listing = new SourceListing(origin.sources().files());
         List<Place> lines = spectrum.rank(listing::isCandidate).stream()
                 .limit(Suspects.LINES_MAX)
                 .toList();
@@ -93,10 +93,11 @@ final class SuspectSearch {
 
     /** Empty if the subject cannot run with probes. */
     private Optional<Suspects> find(LoadedSubject subject, Evidence evidence) {
-        Origin origin = subject.origin().orElseThrow();
+        SubjectOrigin origin = subject.origin().orElseThrow();
         boolean bonus = evidence.shown().check().item().bonus();
         CompiledSubject classes = bonus ? origin.compiled().bonus().usable().orElseThrow() : origin.compiled();
-        Optional<Probes> probes = Probes.in(classes, origin.sources().files().keySet());
+        Optional<ProbedSubject> probes =
+                ProbedSubject.in(classes, origin.sources().files().keySet());
         if (probes.isEmpty()) {
             return Optional.empty();
         }
@@ -123,14 +124,14 @@ final class SuspectSearch {
     }
 
     /** Empty if the shown run does not fail on the copy. */
-    private static Optional<Spectrum> spectrum(Probes probes, CoverageRuns runs, Evidence evidence)
+    private static Optional<CoverageSpectrum> spectrum(ProbedSubject probes, CoverageRuns runs, Evidence evidence)
             throws CopyLostException {
         CheckResult shown = evidence.shown();
         Optional<BitSet> executed = runs.of(shown.check(), shown.sample(), shown.outcome());
         if (executed.isEmpty()) {
             return Optional.empty();
         }
-        Spectrum spectrum = new Spectrum(probes.places(), executed.get());
+        CoverageSpectrum spectrum = new CoverageSpectrum(probes.places(), executed.get());
         for (CheckResult other : evidence.failed()) {
             if (other != shown) {
                 runs.of(other.check(), other.sample(), other.outcome())

@@ -1,10 +1,10 @@
 package gossipkit.grading.core.grade;
 
+import gossipkit.grading.core.lab.CheckWeights;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.grading.core.lab.Weights;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
  * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are only for
- * items that lose no share. A check that names no rule counts as a rule of its own, with its {@link Weights weight}. An
+ * items that lose no share. A check that names no rule counts as a rule of its own, with its {@link CheckWeights weight}. An
  * item without an essential check, as in an imported lab, has no such quarter. If a course sets
  * {@code rules: false}, the essential checks alone decide the points of each task that has one.
  */
@@ -133,7 +133,7 @@ public final class Rubric {
     }
 
     private static ItemReport byRules(Lab lab, Item item, List<CheckReport> checks) {
-        Weights weights = lab.weights();
+        CheckWeights weights = lab.weights();
         ToDoubleFunction<CheckReport> weight =
                 check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;
         double shares = count(checks, CheckReport::rules)
@@ -170,7 +170,7 @@ public final class Rubric {
                         .toList());
     }
 
-    private static double lostPart(CheckReport check, Weights weights) {
+    private static double lostPart(CheckReport check, CheckWeights weights) {
         return check.passed()
                 ? 0
                 : 1

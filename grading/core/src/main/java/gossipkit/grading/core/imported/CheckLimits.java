@@ -39,7 +39,7 @@ public final class CheckLimits {
     public static CallLimits of(CheckInfo check, boolean sandboxed) {
         Lab lab = check.lab();
         CallLimits strict = CallLimits.times(lab.limitFactor());
-        Optional<Long> timeout = Timeouts.millisOf(check);
+        Optional<Long> timeout = TimeoutReader.millisOf(check);
         CallLimits limits = timeout.map(
                         millis -> widened(strict, TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND)))
                 .orElseGet(() -> withoutTimeout(lab));
@@ -57,7 +57,7 @@ public final class CheckLimits {
                         cpuMillis,
                         lab.weights().rows(check.id()).orElse(0),
                         timed,
-                        Timeouts.ofWholeMethod(check).orElse(0L),
+                        TimeoutReader.ofWholeMethod(check).orElse(0L),
                         Math.max(limits.steps(), withoutTimeout(lab).steps()),
                         sandboxed ? 1 : LOCAL_TIME_FACTOR)));
     }

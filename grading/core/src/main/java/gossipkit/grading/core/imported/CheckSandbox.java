@@ -13,14 +13,14 @@ import gossipkit.grading.core.grade.ReferenceCheck.Loss;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.core.sandbox.Box;
 import gossipkit.grading.core.sandbox.Boxes;
 import gossipkit.grading.core.sandbox.HostFolder;
-import gossipkit.grading.core.sandbox.Hosting;
 import gossipkit.grading.core.sandbox.Hosts;
 import gossipkit.grading.core.sandbox.Jvm;
 import gossipkit.grading.core.sandbox.SpareHost;
+import gossipkit.grading.core.sandbox.SubmissionHosting;
 import gossipkit.grading.core.sandbox.TestHostJars;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.search.Subjects;
@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 import java.util.jar.JarOutputStream;
 
 /** Starts the processes in which the checks of one imported lab run together with a submission. */
-public final class CheckSandbox implements Hosting {
+public final class CheckSandbox implements SubmissionHosting {
     private static final String JARS = "jars";
 
     private static final Seed SEED = Seed.of(1);
@@ -160,15 +160,15 @@ public final class CheckSandbox implements Hosting {
     }
 
     /** Registers this sandbox with the service loader. */
-    public static final class Provider implements Hosting.Kind {
+    public static final class Provider implements SubmissionHosting.Kind {
         @Override
-        public Hosting open(Lab lab, Hosting shared) {
+        public SubmissionHosting open(Lab lab, SubmissionHosting shared) {
             return new CheckSandbox(lab);
         }
 
         @Override
         public void addForOwnTests(Lab lab, JarOutputStream jar, Path folder) throws IOException {
-            if (Effects.of(lab).ofTests() == Simulated.FILES) {
+            if (SimulatedEffects.of(lab).ofTests() == JdkSimulation.FILES) {
                 CodeSources.write(lab.project().checkFiles(false), folder.resolve(lab.id()));
             }
         }

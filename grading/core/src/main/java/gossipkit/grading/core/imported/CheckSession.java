@@ -24,7 +24,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
     private final Budget budget;
     private TestProcess forVisible;
     private TestProcess forHidden;
-    private TaskTime timeOfTask = new TaskTime();
+    private TaskCpuTime timeOfTask = new TaskCpuTime();
     private CheckRequest running;
     private Duration computed;
     private boolean servedOtherTask;
@@ -60,7 +60,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
             LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener) {
         running = requests.get(0);
         boolean earnsPoints = running.limits().grading().isPresent() && !running.traced();
-        TaskTime time = earnsPoints ? timeOfTask : new TaskTime();
+        TaskCpuTime time = earnsPoints ? timeOfTask : new TaskCpuTime();
         time.expect(requests, subject.classes().limitFactor());
         requests.forEach(time::requireTimeFor);
         TestProcess process = process(hidden);
@@ -76,7 +76,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
                 }
                 listener.accept(progress);
             });
-        } catch (TaskTime.UsedUp usedUp) {
+        } catch (TaskCpuTime.UsedUp usedUp) {
             process.close();
             throw usedUp;
         } finally {
@@ -84,7 +84,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
         }
     }
 
-    private void charge(TaskTime time, TestProcess process) {
+    private void charge(TaskCpuTime time, TestProcess process) {
         Duration before = computed;
         computed = process.computed();
         time.charge(running, computed.minus(before));
@@ -93,7 +93,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
     /** A stopped call may have left threads and data behind in its process. */
     @Override
     public void beginTask() {
-        timeOfTask = new TaskTime();
+        timeOfTask = new TaskCpuTime();
         servedOtherTask = forVisible != null || forHidden != null;
         if (budget.hasMetLimit()) {
             close();

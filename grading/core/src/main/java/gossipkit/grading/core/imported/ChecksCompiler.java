@@ -4,15 +4,15 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.compiler.CompileErrorPruner;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
 import gossipkit.grading.core.compiler.MemoryFiles;
-import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.linking.Instrumentation;
-import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TestLibrary;
@@ -59,15 +59,15 @@ final class ChecksCompiler {
         this.subject = subject;
     }
 
-    CompiledChecks compile(FixedNames names) throws Ungradable {
+    CompiledChecks compile(ReservedNames names) throws Ungradable {
         return new CompiledChecks(
                 compile(false, names),
                 lab.project().hasHiddenTests() ? Optional.of(compile(true, names)) : Optional.empty());
     }
 
-    private CompiledChecks.Classes compile(boolean hidden, FixedNames names) throws Ungradable {
+    private CompiledChecks.Classes compile(boolean hidden, ReservedNames names) throws Ungradable {
         SortedMap<String, String> tests = lab.project().tests(hidden);
-        SortedMap<String, byte[]> declarations = Declarations.of(subject, JavaLexer.words(tests.values()));
+        SortedMap<String, byte[]> declarations = DeclarationStubs.of(subject, JavaLexer.words(tests.values()));
         Sha256 hash = new Sha256();
         declarations.values().forEach(hash::addPart);
         Key key = new Key(lab.project(), lab.java(), hidden, hash.hex());
@@ -75,8 +75,8 @@ final class ChecksCompiler {
         if (known != null) {
             return known;
         }
-        MissingCode missing = new MissingCode(lab, subject.values());
-        SourceCuts cuts = SourceCuts.ofChecks(tests, error -> missing.explain(error, "the test"));
+        MissingCodeExplainer missing = new MissingCodeExplainer(lab, subject.values());
+        CompileErrorPruner cuts = CompileErrorPruner.ofChecks(tests, error -> missing.explain(error, "the test"));
         SortedMap<String, byte[]> classes = compileWithCuts(cuts, names);
         if (lab.project().outline().includeDisabled()) {
             classes.replaceAll((type, bytes) -> Instrumentation.enabled(bytes));
@@ -94,13 +94,13 @@ final class ChecksCompiler {
 
     /** Compiles tests that are not part of the lab. A method that does not compile fails alone. */
     SortedMap<String, byte[]> compileFurther(SortedMap<String, String> tests) throws Ungradable {
-        SourceCuts cuts = SourceCuts.ofChecks(tests, CompilerMessages.Located::text);
-        SortedMap<String, byte[]> classes = compileWithCuts(cuts, FixedNames.of(lab.project()));
+        CompileErrorPruner cuts = CompileErrorPruner.ofChecks(tests, CompilerMessages.Located::text);
+        SortedMap<String, byte[]> classes = compileWithCuts(cuts, ReservedNames.of(lab.project()));
         prepare(classes);
         return classes;
     }
 
-    SortedMap<String, byte[]> compileWithCuts(SourceCuts cuts, FixedNames names) throws Ungradable {
+    SortedMap<String, byte[]> compileWithCuts(CompileErrorPruner cuts, ReservedNames names) throws Ungradable {
         while (true) {
             CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
             try {
@@ -132,11 +132,11 @@ final class ChecksCompiler {
     }
 
     private void prepare(Map<String, byte[]> tests) {
-        Simulated simulated = Effects.of(lab).ofTests();
+        JdkSimulation simulated = SimulatedEffects.of(lab).ofTests();
         tests.replaceAll((type, bytes) ->
                 StandIns.hashesIn(Instrumentation.metered(Instrumentation.untimed(simulated.in(bytes)))));
-        if (simulated == Simulated.FILES) {
-            JunitFiles.redirectIn(tests);
+        if (simulated == JdkSimulation.FILES) {
+            JunitFileRedirect.redirectIn(tests);
         }
     }
 }

@@ -10,10 +10,10 @@ import gossipkit.grading.core.compiler.TestScope;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.lab.Project;
-import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -30,7 +30,7 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 
 /** How the grader compiles and loads a submission for an imported lab, whose tests call the submission directly. */
-record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
+record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     /** The tests are compiled too, several times if parts of them must be cut. */
     private static final int TIME_FACTOR = 4;
@@ -39,7 +39,7 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
     public static final class Provider implements Factory {
         @Override
         public LabKind apply(Lab lab) {
-            return new ImportedKind(lab, Relocation.of(lab));
+            return new ImportedKind(lab, PackageRelocation.of(lab));
         }
     }
 
@@ -52,7 +52,7 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     @Override
     public SortedMap<String, String> moved(SortedMap<String, String> files) {
-        return Relocation.intoLab(lab, files);
+        return PackageRelocation.intoLab(lab, files);
     }
 
     @Override
@@ -61,12 +61,12 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
     }
 
     @Override
-    public List<String> typesOf(Outline file) {
+    public List<String> typesOf(SourceOutline file) {
         return relocation.typesOf(file);
     }
 
     @Override
-    public boolean isNamesake(Outline file) {
+    public boolean isNamesake(SourceOutline file) {
         return !typesOf(file).contains(lab.project().outline().mainClass());
     }
 
@@ -77,7 +77,7 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     @Override
     public boolean changesGiven(String source) {
-        return !new GivenCopies(lab).changedIn(source).isEmpty();
+        return !new GivenTypeCopies(lab).changedIn(source).isEmpty();
     }
 
     @Override
@@ -101,7 +101,7 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     @Override
     public TestScope testScope() {
-        return new ImportedScope(lab);
+        return new ImportedTestScope(lab);
     }
 
     /** The classes keep their packages, so each implementation needs its own run of javac. */
@@ -122,8 +122,8 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
     public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
         ProjectCompiler compiler = new ProjectCompiler(javac, sources);
         SortedMap<String, byte[]> own = compiler.compile(messages);
-        FixedNames names = FixedNames.of(lab.project());
-        SortedMap<String, byte[]> classes = Linker.withFreeNames(lab, own, names::isTaken);
+        ReservedNames names = ReservedNames.of(lab.project());
+        SortedMap<String, byte[]> classes = SubmissionLinker.withFreeNames(lab, own, names::isTaken);
         return new CompiledSubject(sources.name(), lab, lab.project().outline().mainPackage(), classes)
                 .with(new ChecksCompiler(sources.name(), lab, classes).compile(names))
                 .withRemarks(compiler.remarks());
@@ -136,21 +136,21 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     @Override
     public List<Violation> violations(CompiledSubject compiled) {
-        return Effects.gate(lab).violations(Libraries.of(lab).with(compiled.classes()));
+        return SimulatedEffects.gate(lab).violations(LabLibraries.of(lab).with(compiled.classes()));
     }
 
     /** The given classes pass the gate too, since the submission can call them. */
     @Override
     public CompiledSubject gated(CompiledSubject compiled) throws Ungradable {
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-        Simulated simulated = Effects.of(lab).ofSubmissions();
+        JdkSimulation simulated = SimulatedEffects.of(lab).ofSubmissions();
         try {
             classes.replaceAll((name, bytes) -> simulated.in(bytes));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
         }
-        Libraries libraries = Libraries.of(lab);
-        SortedMap<String, byte[]> gated = Effects.gate(lab).rewrite(libraries.with(classes));
+        LabLibraries libraries = LabLibraries.of(lab);
+        SortedMap<String, byte[]> gated = SimulatedEffects.gate(lab).rewrite(libraries.with(classes));
         gated.keySet().removeIf(name -> libraries.has(name) && !classes.containsKey(name));
         return compiled.with(gated);
     }

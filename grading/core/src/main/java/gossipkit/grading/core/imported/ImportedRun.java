@@ -56,7 +56,7 @@ public final class ImportedRun implements RunKind {
 
     @Override
     public boolean sharesState(CheckInfo check) {
-        return ClassRun.isShared(check);
+        return TestClassRun.isShared(check);
     }
 
     /** The hidden tests take part in linking the submission. */
@@ -78,7 +78,7 @@ public final class ImportedRun implements RunKind {
 
     @Override
     public CheckResult withCalls(LoadedSubject subject, CheckResult shown, KillSwitch killSwitch) {
-        return new ImportedCalls(subject, killSwitch).addTo(shown);
+        return new ImportedCallTracer(subject, killSwitch).addTo(shown);
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class ImportedRun implements RunKind {
         CheckInfo check = test.check();
         int shrinkTries = test.shrinkTriesMax();
         LinkedSubject subject = (LinkedSubject) loaded.instances();
-        ClassRun run = classRun(check, subject, seed, killSwitch);
+        TestClassRun run = classRun(check, subject, seed, killSwitch);
         subject.lastEndings().remove(check.id());
         CheckAnswer answer;
         try {
@@ -109,7 +109,7 @@ public final class ImportedRun implements RunKind {
         if (answer.ending().kind() == Kind.FORBIDDEN) {
             subject.reachedForbidden(answer.ending().message());
         }
-        boolean explains = shrinkTries > 0 && ClassRun.isShared(check);
+        boolean explains = shrinkTries > 0 && TestClassRun.isShared(check);
         return RowCredit.addTo(diagnosis(answer.ending()), check, answer.rows())
                 .map(found -> shrinkTries > 0 || found.isLoss() ? withStatement(found, check, answer.ending()) : found)
                 .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
@@ -124,7 +124,7 @@ public final class ImportedRun implements RunKind {
         return new Diagnosis(found.outcome(), quoted, found.kind(), found.fault());
     }
 
-    private static boolean passesAlone(ClassRun run, CheckAnswer together, Diagnosis found) {
+    private static boolean passesAlone(TestClassRun run, CheckAnswer together, Diagnosis found) {
         try {
             return List.of(Kind.FAILED, Kind.CRASHED).contains(together.ending().kind())
                     && found.failure().todo().isEmpty()
@@ -134,9 +134,9 @@ public final class ImportedRun implements RunKind {
         }
     }
 
-    static ClassRun classRun(CheckInfo check, LinkedSubject subject, long seed, KillSwitch killSwitch) {
+    static TestClassRun classRun(CheckInfo check, LinkedSubject subject, long seed, KillSwitch killSwitch) {
         LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
-        return new ClassRun(check, subject, place, seed, subject::limitsOf);
+        return new TestClassRun(check, subject, place, seed, subject::limitsOf);
     }
 
     /** Turns the end of a test run into the diagnosis of its check; empty if the test passed. */

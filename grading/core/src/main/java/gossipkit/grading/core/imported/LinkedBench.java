@@ -3,9 +3,9 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.Instrumentation;
-import gossipkit.grading.core.linking.Simulated;
-import gossipkit.grading.core.owntests.BenchKind;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.owntests.TestConnector;
 import gossipkit.grading.core.sandbox.GuardedMockito;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -45,8 +45,8 @@ final class LinkedBench {
                                 ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableRule));
             }
         }
-        if (Effects.of(lab).ofTests() == Simulated.FILES) {
-            JunitFiles.redirectIn(metered);
+        if (SimulatedEffects.of(lab).ofTests() == JdkSimulation.FILES) {
+            JunitFileRedirect.redirectIn(metered);
             process.useFilesOf(lab);
         }
         usesMockito = metered.values().stream()
@@ -76,12 +76,13 @@ final class LinkedBench {
         process.use(linked.computeIfAbsent(
                 implementation,
                 first -> link(
-                        compiled.lab(), Linker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey))));
+                        compiled.lab(),
+                        SubmissionLinker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey))));
     }
 
     private LinkedClasses link(Lab lab, Map<String, byte[]> own) {
-        LinkedClasses all = Linker.link(lab, own, Map.of());
-        Libraries.ofOwnTests(lab).linkedFor(tests).forEach(all.classes()::putIfAbsent);
+        LinkedClasses all = SubmissionLinker.link(lab, own, Map.of());
+        LabLibraries.ofOwnTests(lab).linkedFor(tests).forEach(all.classes()::putIfAbsent);
         all.classes().replaceAll((name, bytes) -> mockable(bytes));
         return all;
     }
@@ -91,7 +92,7 @@ final class LinkedBench {
     }
 
     /** Registers this class with the service loader. */
-    public static final class Provider implements BenchKind {
+    public static final class Provider implements TestConnector {
         @Override
         public Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret) {
             return Optional.empty();

@@ -3,7 +3,7 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.Hangs;
+import gossipkit.grading.core.submission.HangCounter;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.remote.host.Observations;
@@ -31,7 +31,7 @@ public final class LinkedSubject implements Instances {
     private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
     private final Map<String, Ending> lastEndings = new HashMap<>();
     private final Map<String, CallLimits> limits = new HashMap<>();
-    private Hangs hangs = new Hangs();
+    private HangCounter hangs = new HangCounter();
     private boolean mutant;
     private boolean includesDropped;
     private LinkedSubject relinked;
@@ -55,7 +55,7 @@ public final class LinkedSubject implements Instances {
 
     /** Links a submission, to run in that sandbox or else in this process. */
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
-        this.classes = Linker.link(
+        this.classes = SubmissionLinker.link(
                 compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
         this.compiled = compiled;
         this.sandbox = sandbox;
@@ -112,10 +112,10 @@ public final class LinkedSubject implements Instances {
     @Override
     public void beginTask() {
         if (!mutant) {
-            hangs = new Hangs();
+            hangs = new HangCounter();
             sandbox.ifPresent(Sandbox::beginTask);
             if (relinked != null) {
-                relinked.hangs = new Hangs();
+                relinked.hangs = new HangCounter();
             }
         }
     }
@@ -130,7 +130,7 @@ public final class LinkedSubject implements Instances {
         return includesDropped || !check.lab().terms().dropsCheck(check.id());
     }
 
-    Hangs hangs() {
+    HangCounter hangs() {
         return hangs;
     }
 

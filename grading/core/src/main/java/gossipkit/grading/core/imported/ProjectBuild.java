@@ -10,9 +10,9 @@ import gossipkit.grading.core.lab.LabCard;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
-import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.linking.JdkSimulation;
 import gossipkit.grading.core.submission.TestLibrary;
-import gossipkit.grading.remote.testrunner.Engines;
+import gossipkit.grading.remote.testrunner.TestEngines;
 import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,11 +68,11 @@ public final class ProjectBuild {
         }
         card.get("exercise").get("items").entries().forEach(this::markClassesOf);
         Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(withLibraries(all.classes())));
-        Effects effects = Effects.find(lab, reference, all.classes());
-        if (effects.ofTests() == Simulated.FILES) {
+        SimulatedEffects effects = SimulatedEffects.find(lab, reference, all.classes());
+        if (effects.ofTests() == JdkSimulation.FILES) {
             libraries.add(TestLibrary.JIMFS.name());
         }
-        addIndex(Effects.INDEX, false, effects.lines());
+        addIndex(SimulatedEffects.INDEX, false, effects.lines());
         addIndex(Project.TEST_LIBRARIES, false, libraries);
         entries.put("lab.yaml", sources.card().getBytes(StandardCharsets.UTF_8));
         if (isStrict()) {
@@ -99,17 +99,17 @@ public final class ProjectBuild {
                                 bytes,
                                 type -> type.methods.removeIf(
                                         method -> sources.markedNames().contains(method.name)))));
-        addIndex(FixedNames.INDEX, hidden, tests.fixedNames());
+        addIndex(ReservedNames.INDEX, hidden, tests.fixedNames());
     }
 
     /** JUnit's settings apply only if listed under {@code given}. Older labs list them as tests, to no effect. */
     private void addJunitSettings() {
         String resources = Folder.RESOURCES.path(false);
         boolean isGiven = card.get("exercise").get("imported").find("files").stream()
-                .flatMap(files -> files.texts(Role.GIVEN.key()).stream())
+                .flatMap(files -> files.texts(FileRole.GIVEN.key()).stream())
                 .anyMatch(path -> path.endsWith(JUNIT_SETTINGS));
         if (isGiven && entries.containsKey(resources + JUNIT_SETTINGS)) {
-            entries.put(resources + Engines.LAB_SETTINGS, entries.get(resources + JUNIT_SETTINGS));
+            entries.put(resources + TestEngines.LAB_SETTINGS, entries.get(resources + JUNIT_SETTINGS));
         }
     }
 

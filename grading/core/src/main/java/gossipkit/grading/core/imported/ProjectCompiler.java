@@ -3,14 +3,14 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.CompileErrorPruner;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
 import gossipkit.grading.core.compiler.MemoryFiles;
-import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.compiler.UnusedImports;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -33,14 +33,14 @@ final class ProjectCompiler {
     private final Javac javac;
     private final SubjectSources sources;
     private final Lab lab;
-    private final GivenCopies copies;
+    private final GivenTypeCopies copies;
     private final UnusedImports imports = new UnusedImports();
 
     ProjectCompiler(Javac javac, SubjectSources sources) {
         this.javac = javac;
         this.sources = sources;
         this.lab = sources.lab();
-        this.copies = new GivenCopies(lab);
+        this.copies = new GivenTypeCopies(lab);
     }
 
     /**
@@ -51,8 +51,9 @@ final class ProjectCompiler {
      */
     SortedMap<String, byte[]> compile(CompilerMessages messages) throws Ungradable {
         SortedMap<String, String> own = ownFiles();
-        MissingCode missing = new MissingCode(lab, List.of());
-        SourceCuts given = SourceCuts.ofChecks(givenFiles(), error -> missing.explain(error, "a given file"));
+        MissingCodeExplainer missing = new MissingCodeExplainer(lab, List.of());
+        CompileErrorPruner given =
+                CompileErrorPruner.ofChecks(givenFiles(), error -> missing.explain(error, "a given file"));
         CompilerMessages latest = messages;
         while (true) {
             try {
@@ -117,10 +118,10 @@ final class ProjectCompiler {
     }
 
     private SortedMap<String, String> ownFiles() throws Ungradable {
-        SortedMap<String, String> files = Relocation.intoLab(lab, sources.files());
+        SortedMap<String, String> files = PackageRelocation.intoLab(lab, sources.files());
         files.replaceAll((name, text) -> copies.removeFrom(text));
         String file = lab.exercise().file();
-        Outline main = Outline.of(files.getOrDefault(file, ""));
+        SourceOutline main = SourceOutline.of(files.getOrDefault(file, ""));
         String expected = lab.project().outline().mainPackage();
         if (!main.types().isEmpty() && !main.packageName().equals(expected)) {
             String advice =

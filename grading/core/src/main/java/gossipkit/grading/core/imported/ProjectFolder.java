@@ -5,13 +5,13 @@ import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compiler.SourceCuts;
+import gossipkit.grading.core.compiler.CompileErrorPruner;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.TestLibrary;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the folder of an imported lab: the teacher's project, and the lab.yaml that gives each file a {@link Role}. */
+/** Reads the folder of an imported lab: the teacher's project, and the lab.yaml that gives each file a {@link FileRole}. */
 public final class ProjectFolder {
 
     /** The prefix of {@code starterHash} if the teacher named the starter with {@code --starter}. */
@@ -39,16 +39,16 @@ public final class ProjectFolder {
     private final Path root;
     private final CardNode card;
     private final CardNode imported;
-    private final SortedMap<String, Role> roles = new TreeMap<>();
+    private final SortedMap<String, FileRole> roles = new TreeMap<>();
 
     /** @throws UsageError if lab.yaml names a file that is not there, or a Java file has no role */
     public ProjectFolder(Path root) {
         this.root = root;
         this.card = CardNode.read(cardFile().toString(), TextFile.read(cardFile()));
         this.imported = card.get("exercise").get("imported");
-        Map<Path, Role> listed = listedRoles();
+        Map<Path, FileRole> listed = listedRoles();
         for (Path file : CourseFolder.files(project())) {
-            Optional<Role> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
+            Optional<FileRole> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
                     .map(listed::get)
                     .filter(Objects::nonNull)
                     .findFirst();
@@ -57,17 +57,17 @@ public final class ProjectFolder {
                 throw imported.get("files")
                         .wrong("has no role for " + path + ": list it under learner, given, tests, private or unused");
             }
-            roles.put(path, role.orElse(Role.UNUSED));
+            roles.put(path, role.orElse(FileRole.UNUSED));
         }
     }
 
-    private Map<Path, Role> listedRoles() {
-        Map<Path, Role> listed = new HashMap<>();
+    private Map<Path, FileRole> listedRoles() {
+        Map<Path, FileRole> listed = new HashMap<>();
         CardNode files = imported.get("files");
-        files.entriesAmong(Stream.of(Role.values()).map(Role::key).toList(), "role");
-        for (Role role : Role.values()) {
+        files.entriesAmong(Stream.of(FileRole.values()).map(FileRole::key).toList(), "role");
+        for (FileRole role : FileRole.values()) {
             for (String path : files.texts(role.key())) {
-                Path file = role == Role.UNUSED ? resolve(path) : existing(path, files.get(role.key()));
+                Path file = role == FileRole.UNUSED ? resolve(path) : existing(path, files.get(role.key()));
                 if (listed.computeIfAbsent(file, first -> role) != role) {
                     throw files.get(role.key()).wrong("lists " + path + ", which has another role too: keep one");
                 }
@@ -101,7 +101,7 @@ public final class ProjectFolder {
     }
 
     /** The role of each file, by its path in the project. */
-    public SortedMap<String, Role> roles() {
+    public SortedMap<String, FileRole> roles() {
         return Collections.unmodifiableSortedMap(roles);
     }
 
@@ -123,23 +123,25 @@ public final class ProjectFolder {
     /** The text of a given file or a visible test, without its hidden members and private comments. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
-        List<String> types = Outline.of(text).qualifiedTypes();
+        List<String> types = SourceOutline.of(text).qualifiedTypes();
         List<String> hidden = imported.texts("hidden").stream()
                 .filter(member -> types.stream().anyMatch(type -> isIn(member, type)))
                 .toList();
         boolean isWhole = hidden.isEmpty() && published().contains(path);
-        String visible = SourceCuts.without(
-                isWhole ? text : PublicText.withoutMarkedComments(path, text, hidden), hidden, this::noSuchMember);
+        String visible = CompileErrorPruner.without(
+                isWhole ? text : PrivateTextFilter.withoutMarkedComments(path, text, hidden),
+                hidden,
+                this::noSuchMember);
         return copyInStarter(path)
                 .map(ProjectSources::text)
                 .filter(copy -> !copy.equals(visible))
-                .map(copy -> PublicText.asInStarter(visible, copy))
+                .map(copy -> PrivateTextFilter.asInStarter(visible, copy))
                 .orElse(visible);
     }
 
     /** The file of the starter that learners get in place of that given file or visible test. */
     public Optional<Path> copyInStarter(String path) {
-        if (!isSource(path) || roles.get(path) != Role.TESTS && !hasNamedStarter()) {
+        if (!isSource(path) || roles.get(path) != FileRole.TESTS && !hasNamedStarter()) {
             return Optional.empty();
         }
         return CourseFolder.files(root.resolve("starter")).stream()
@@ -149,7 +151,7 @@ public final class ProjectFolder {
     }
 
     private static String packageOf(Path source) {
-        return Outline.of(ProjectSources.text(source)).packageName();
+        return SourceOutline.of(ProjectSources.text(source)).packageName();
     }
 
     private static boolean isIn(String member, String type) {
@@ -164,7 +166,7 @@ public final class ProjectFolder {
 
     /** Reads the files that grading needs, and throws a {@link UsageError} if they do not match lab.yaml. */
     public ProjectSources sources() {
-        List<String> tests = types(Role.TESTS, Role.PRIVATE);
+        List<String> tests = types(FileRole.TESTS, FileRole.PRIVATE);
         for (String member : imported.texts("hidden")) {
             if (tests.stream().noneMatch(type -> isIn(member, type))) {
                 throw noSuchMember(member);
@@ -172,17 +174,18 @@ public final class ProjectFolder {
         }
         ProjectOutline outline = outline();
         ProjectSources sources = new ProjectSources(cardFile(), outline);
-        texts(Role.LEARNER).forEach((path, text) -> sources.addReference(nameOf(path, text, outline), resolve(path)));
-        texts(Role.GIVEN)
+        texts(FileRole.LEARNER)
+                .forEach((path, text) -> sources.addReference(nameOf(path, text, outline), resolve(path)));
+        texts(FileRole.GIVEN)
                 .forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), visibleText(path)));
-        texts(Role.TESTS).forEach((path, text) -> {
+        texts(FileRole.TESTS).forEach((path, text) -> {
             String visible = visibleText(path);
             sources.addSource(Folder.TESTS, false, resolve(path), visible);
             if (!JavaLexer.tokens(visible).equals(JavaLexer.tokens(text))) {
                 sources.addSource(Folder.TESTS, true, resolve(path), text);
             }
         });
-        texts(Role.PRIVATE).forEach((path, text) -> sources.addSource(Folder.TESTS, true, resolve(path), text));
+        texts(FileRole.PRIVATE).forEach((path, text) -> sources.addSource(Folder.TESTS, true, resolve(path), text));
         imported.texts("resources")
                 .forEach(folder -> addFiles(sources, Folder.RESOURCES, existing(folder, imported.get("resources"))));
         Optional<CardNode> working = imported.find("workingDirectory");
@@ -201,12 +204,12 @@ public final class ProjectFolder {
 
     /** The identifiers that occur only in parts of the reference that are marked as solution or hidden. */
     private Set<String> markedNames() {
-        Set<String> names = JavaLexer.words(texts(Role.LEARNER).values());
-        texts(Role.LEARNER)
-                .forEach((path, text) -> names.removeAll(JavaLexer.words(List.of(Markers.strip(path, text)))));
+        Set<String> names = JavaLexer.words(texts(FileRole.LEARNER).values());
+        texts(FileRole.LEARNER)
+                .forEach((path, text) -> names.removeAll(JavaLexer.words(List.of(SolutionMarkers.strip(path, text)))));
         if (!names.isEmpty()) {
-            names.removeAll(
-                    JavaLexer.words(texts(Role.GIVEN, Role.TESTS, Role.PRIVATE).values()));
+            names.removeAll(JavaLexer.words(
+                    texts(FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE).values()));
             names.removeAll(JavaLexer.words(CourseFolder.files(root.resolve("starter")).stream()
                     .filter(file -> isSource(file.toString()))
                     .map(ProjectSources::text)
@@ -217,7 +220,7 @@ public final class ProjectFolder {
 
     /** The name that the source search would give this file in a submission. */
     private String nameOf(String path, String text, ProjectOutline project) {
-        Outline file = Outline.of(text);
+        SourceOutline file = SourceOutline.of(text);
         return file.qualifiedTypes().contains(project.mainClass())
                 ? ClassFiles.simpleName(project.mainClass()) + ".java"
                 : file.folderFrom(project.mainPackage())
@@ -225,10 +228,10 @@ public final class ProjectFolder {
     }
 
     private ProjectOutline outline() {
-        Set<String> words =
-                JavaLexer.words(texts(Role.GIVEN, Role.TESTS, Role.PRIVATE).values());
+        Set<String> words = JavaLexer.words(
+                texts(FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE).values());
         CardNode name = card.get("exercise").get("class");
-        List<String> own = types(Role.LEARNER);
+        List<String> own = types(FileRole.LEARNER);
         String main = own.stream()
                 .filter(type -> ClassFiles.simpleName(type).equals(name.text()))
                 .findFirst()
@@ -239,7 +242,7 @@ public final class ProjectFolder {
                         .filter(type ->
                                 isTestsOnly() || type.equals(main) || words.contains(ClassFiles.simpleName(type)))
                         .toList(),
-                types(Role.GIVEN),
+                types(FileRole.GIVEN),
                 imported.texts("packages"),
                 false,
                 true,
@@ -247,14 +250,14 @@ public final class ProjectFolder {
                 imported.find("isolateTests").map(CardNode::yesOrNo).orElse(false));
     }
 
-    private List<String> types(Role... wanted) {
+    private List<String> types(FileRole... wanted) {
         return texts(wanted).values().stream()
-                .flatMap(text -> Outline.of(text).qualifiedTypes().stream())
+                .flatMap(text -> SourceOutline.of(text).qualifiedTypes().stream())
                 .toList();
     }
 
     /** The texts of the Java files that have one of the roles, by their paths. */
-    public SortedMap<String, String> texts(Role... wanted) {
+    public SortedMap<String, String> texts(FileRole... wanted) {
         SortedMap<String, String> texts = new TreeMap<>();
         roles.forEach((path, role) -> {
             if (isSource(path) && List.of(wanted).contains(role)) {
@@ -266,20 +269,20 @@ public final class ProjectFolder {
 
     /** Whether learners get the file without its marked parts. Data files of tests stay whole. */
     public boolean isCutPage(String path) {
-        return roles.get(path) == Role.GIVEN
+        return roles.get(path) == FileRole.GIVEN
                 && !(hasNamedStarter() && published().contains(path));
     }
 
     private void addFiles(ProjectSources sources, Folder folder, Path top) {
         roles.forEach((path, role) -> {
-            boolean isUsed = role != Role.LEARNER && role != Role.UNUSED;
+            boolean isUsed = role != FileRole.LEARNER && role != FileRole.UNUSED;
             if (isUsed
                     && !path.matches("(?s).*\\.(java|class|jar)")
                     && resolve(path).startsWith(top)) {
                 String name = PathOrder.nameIn(top, resolve(path));
-                sources.addFile(folder, role == Role.PRIVATE, name, resolve(path));
+                sources.addFile(folder, role == FileRole.PRIVATE, name, resolve(path));
                 if (isCutPage(path)) {
-                    sources.entries().compute(folder.path(false) + name, PublicText::of);
+                    sources.entries().compute(folder.path(false) + name, PrivateTextFilter::of);
                 }
             }
         });

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.BundledLab;
@@ -15,7 +15,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ public final class ProjectSources implements BundledLab {
 
     /** Adds a given file or a test. {@code file} is the origin of the text, which error messages name. */
     public void addSource(Folder folder, boolean hidden, Path file, String text) {
-        Outline source = Outline.of(text);
+        SourceOutline source = SourceOutline.of(text);
         String name = source.qualified("").replace('.', '/')
                 + source.publicType()
                         .map(type -> type + ".java")
@@ -78,7 +78,7 @@ public final class ProjectSources implements BundledLab {
     }
 
     private void declare(Path file, String text) {
-        for (String type : Outline.of(text).qualifiedTypes()) {
+        for (String type : SourceOutline.of(text).qualifiedTypes()) {
             Path other = declared.computeIfAbsent(type, first -> file);
             if (!other.equals(file)) {
                 throw new UsageError(file + " declares " + type + ", and so does " + other
@@ -107,14 +107,14 @@ public final class ProjectSources implements BundledLab {
         Map<Path, String> texts = new LinkedHashMap<>();
         files.stream().filter(file -> file.toString().endsWith(".java")).forEach(file -> texts.put(file, text(file)));
         List<String> own = texts.values().stream()
-                .flatMap(text -> Outline.of(text).types().stream())
+                .flatMap(text -> SourceOutline.of(text).types().stream())
                 .toList();
         for (String type : own) {
             if (declared.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
                 texts.replaceAll((file, text) -> JavaLexer.rename(text, type, CourseFolder.NAMESAKE + type));
             }
         }
-        Relocation relocation = Relocation.ofChecks(lab, outline);
+        PackageRelocation relocation = PackageRelocation.ofChecks(lab, outline);
         texts.forEach((file, text) -> addSource(Folder.TESTS, true, file, relocation.move(text)));
         return this;
     }
@@ -132,7 +132,7 @@ public final class ProjectSources implements BundledLab {
     @Override
     public String hash(boolean withHiddenChecks) {
         Sha256 hash = new Sha256();
-        reference.forEach((name, text) -> hash.addPart(name).addPart(SourceCode.ofJava(text)));
+        reference.forEach((name, text) -> hash.addPart(name).addPart(SourceNormalizer.ofJava(text)));
         entries.forEach((path, content) -> {
             if (withHiddenChecks || !path.startsWith("hidden/")) {
                 hash.addPart(path).addPart(content);

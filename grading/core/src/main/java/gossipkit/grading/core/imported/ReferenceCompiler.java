@@ -3,10 +3,10 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.CompileErrorPruner;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
 import gossipkit.grading.core.compiler.LabKind;
-import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
@@ -34,7 +34,7 @@ public final class ReferenceCompiler {
      * The tests as they compile with the reference.
      *
      * @param declarations what they need of the reference and of the given types
-     * @param fixedNames the lines of {@link FixedNames}
+     * @param fixedNames the lines of {@link ReservedNames}
      */
     public record Tests(
             SortedMap<String, byte[]> classes, SortedMap<String, byte[]> declarations, SortedSet<String> fixedNames) {}
@@ -60,7 +60,7 @@ public final class ReferenceCompiler {
     public Tests tests(SortedMap<String, byte[]> reference, boolean hidden) {
         CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
         Project project = lab.project();
-        FixedNames names = new FixedNames(project, List.of());
+        ReservedNames names = new ReservedNames(project, List.of());
         try {
             SortedMap<String, byte[]> classes = new ChecksCompiler(NAME, lab, reference)
                     .compileOnce(project.tests(hidden), names.recorder(reference.keySet()), messages);
@@ -75,7 +75,7 @@ public final class ReferenceCompiler {
                     type.methods.forEach(method -> words.add(method.name));
                 });
             }
-            return new Tests(classes, Declarations.ofReference(reference, words), names.lines());
+            return new Tests(classes, DeclarationStubs.ofReference(reference, words), names.lines());
         } catch (Ungradable why) {
             throw refusal(
                     why,
@@ -96,15 +96,15 @@ public final class ReferenceCompiler {
         Lab lab = subject.lab();
         ChecksCompiler compiler = new ChecksCompiler(NAME, lab, declarations);
         SortedMap<String, byte[]> given = compiler.compileWithCuts(
-                SourceCuts.ofChecks(lab.project().given(), CompilerMessages.Located::text),
-                new FixedNames(lab.project(), List.of()));
+                CompileErrorPruner.ofChecks(lab.project().given(), CompilerMessages.Located::text),
+                new ReservedNames(lab.project(), List.of()));
         SortedMap<String, byte[]> classes = new TreeMap<>(subject.classes());
         classes.putAll(given);
         // The subject's own classes have passed the gate already.
         SortedMap<String, byte[]> gated =
                 LabKind.of(lab).gated(subject.with(classes)).classes();
         given.keySet().forEach(name -> classes.put(name, gated.get(name)));
-        return subject.with(classes).with(compiler.compile(FixedNames.of(lab.project())));
+        return subject.with(classes).with(compiler.compile(ReservedNames.of(lab.project())));
     }
 
     private UsageError refusal(Ungradable why, CompilerMessages messages, String advice) {

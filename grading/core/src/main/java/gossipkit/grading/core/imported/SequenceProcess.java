@@ -7,11 +7,11 @@ import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.sequence.Comparison;
-import gossipkit.grading.remote.sequence.Comparison.Result;
 import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckRequest;
@@ -74,7 +74,7 @@ public final class SequenceProcess implements AutoCloseable {
     /** Runs a check, and returns the calls of each case. A class's first check returns those of the whole class. */
     public List<Sequence> record(CheckInfo check, long seed) {
         record(true);
-        new ClassRun(check, subject, new CheckSession(() -> process, jars, new Budget()), seed, limits()).traced(0);
+        new TestClassRun(check, subject, new CheckSession(() -> process, jars, new Budget()), seed, limits()).traced(0);
         return record(false);
     }
 
@@ -110,11 +110,11 @@ public final class SequenceProcess implements AutoCloseable {
     }
 
     /** Compares the results of the first sequence, and maybe of more. Returns none once {@link #hasGivenUp}. */
-    public List<Comparison> compareSome(List<Sequence> sequences, PlaySettings settings) {
+    public List<SequenceComparison> compareSome(List<Sequence> sequences, PlaySettings settings) {
         return playSome(
                 settings.alone() ? sequences.subList(0, 1) : sequences,
                 batch -> compare(batch, settings),
-                (sequence, gone) -> new Comparison(
+                (sequence, gone) -> new SequenceComparison(
                         Result.LOST,
                         sequence.length() - 1,
                         gone.reason() == HostGone.Reason.TIMED_OUT
@@ -122,16 +122,17 @@ public final class SequenceProcess implements AutoCloseable {
                                 : gone.getMessage()));
     }
 
-    private List<Comparison> compare(List<Sequence> batch, PlaySettings settings) {
+    private List<SequenceComparison> compare(List<Sequence> batch, PlaySettings settings) {
         Iterator<Sequence> asked = batch.iterator();
         return ask(TestProtocol.COMPARE, batch, settings, from -> {
-            Comparison one = (Comparison) Codec.of(Comparison.class).read(from);
+            SequenceComparison one =
+                    (SequenceComparison) Codec.of(SequenceComparison.class).read(from);
             if (!asked.hasNext()
                     || one.statement() < 0
                     || one.statement() >= asked.next().length()) {
                 throw new IOException("no such statement");
             }
-            return new Comparison(one.result(), one.statement(), Harmless.line(one.answer(), ANSWER_CHARS_MAX));
+            return new SequenceComparison(one.result(), one.statement(), Harmless.line(one.answer(), ANSWER_CHARS_MAX));
         });
     }
 

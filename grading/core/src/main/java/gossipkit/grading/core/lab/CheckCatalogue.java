@@ -194,7 +194,8 @@ public final class CheckCatalogue {
 
     /** A visible test class of an imported lab may have hidden parts. */
     private static boolean isCutFromHandout(Class<?> type, Method method) {
-        return type.getClassLoader() instanceof ListedTests tests && (tests.isHidden(type) || tests.isHidden(method));
+        return type.getClassLoader() instanceof TestListingLoader tests
+                && (tests.isHidden(type) || tests.isHidden(method));
     }
 
     /** Tests that were not written for the kit may be overloaded, or differ only as {@code addOne} and {@code add_one} do. */

@@ -125,7 +125,7 @@ public record CheckInfo(
      * token holds the seed alone, and a replay runs all of it.
      */
     public boolean isPlain() {
-        return !isMarkedProperty() || isOfJqwik() && !DirectCalls.areAllowed(type, method);
+        return !isMarkedProperty() || isOfJqwik() && !DirectCallPolicy.areAllowed(type, method);
     }
 
     /** Whether it is a property or an example with {@link Check}, directly in its class of checks. */
@@ -138,7 +138,7 @@ public record CheckInfo(
 
     /** Whether the kit ships it. Any other check is a teacher's. */
     public boolean isReleased() {
-        return DirectCalls.isReleased(method);
+        return DirectCallPolicy.isReleased(method);
     }
 
     /** Whether it is about a guarantee, and so decides the pass but no points. */

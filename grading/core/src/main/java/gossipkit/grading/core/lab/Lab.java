@@ -199,8 +199,8 @@ public record Lab(
     }
 
     /** How its checks share the points of their tasks. */
-    public Weights weights() {
-        return exercise.imported().map(Part.Imported::weights).orElse(Weights.EQUAL);
+    public CheckWeights weights() {
+        return exercise.imported().map(Part.Imported::weights).orElse(CheckWeights.EQUAL);
     }
 
     /** The package of what the learner's class speaks of. */

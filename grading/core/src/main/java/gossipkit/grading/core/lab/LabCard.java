@@ -80,7 +80,7 @@ public final class LabCard {
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
             if (imported.isEmpty()) {
-                Weights.refuseIn(item);
+                CheckWeights.refuseIn(item);
             }
             items.add(new Item(
                     id,
@@ -123,7 +123,7 @@ public final class LabCard {
                 new Project(card.get("id").text(), files),
                 new TreeSet<>(node.texts("leftOut")),
                 Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)),
-                new Weights(items.entries()),
+                new CheckWeights(items.entries()),
                 node.find("locale").map(LabCard::locale).orElse(Locale.ENGLISH.toLanguageTag()),
                 node.find("testsOnly").map(CardNode::yesOrNo).orElse(false));
     }

@@ -42,7 +42,12 @@ public record Part(
      * @param testsOnly whether learners get the reference, and write tests for it
      */
     public record Imported(
-            Project project, Set<String> leftOut, int limitFactor, Weights weights, String locale, boolean testsOnly) {}
+            Project project,
+            Set<String> leftOut,
+            int limitFactor,
+            CheckWeights weights,
+            String locale,
+            boolean testsOnly) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.

@@ -45,7 +45,7 @@ public final class Project {
     private final Map<String, Path> unpacked = new HashMap<>();
     private ProjectOutline outline;
     private ClassLoader libraryLoader;
-    private ListedTests listed;
+    private TestListingLoader listed;
 
     Project(String lab, ProjectJar jar) {
         this.lab = lab;
@@ -165,9 +165,9 @@ public final class Project {
     }
 
     /** The test classes, for reflection. */
-    public synchronized ListedTests listed() {
+    public synchronized TestListingLoader listed() {
         if (listed == null) {
-            listed = new ListedTests(lab, this);
+            listed = new TestListingLoader(lab, this);
         }
         return listed;
     }

@@ -30,7 +30,7 @@ public final class Instrumentation {
 
     /** Gives a test class a simulated clock and seeded random numbers, and removes its timeouts. */
     public static byte[] untimed(byte[] classFile) {
-        return ClassFiles.edited(Simulated.CLOCK.in(classFile), type -> {
+        return ClassFiles.edited(JdkSimulation.CLOCK.in(classFile), type -> {
             type.fields.stream()
                     .filter(field -> field.desc.equals("Lorg/junit/rules/Timeout;"))
                     .forEach(field -> field.visibleAnnotations = null);

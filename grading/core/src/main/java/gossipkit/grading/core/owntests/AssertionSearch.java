@@ -1,7 +1,7 @@
 package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.base.ClassFiles;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class AssertionSearch {
                 .flatMap(type -> type.methods.stream().filter(method -> mayBeCalledByLibrary(type, method)))
                 .filter(method -> !ignored.contains(method))
                 .toList();
-        return Reachable.from(
+        return GraphSearch.from(
                         start, method -> calls(method).flatMap(this::targetsOf).toList())
                 .stream()
                 .anyMatch(this::asserts);
@@ -105,7 +105,7 @@ final class AssertionSearch {
     }
 
     private Set<String> lineageOf(String type) {
-        return lineages.computeIfAbsent(type, first -> Reachable.from(List.of(type), this::supertypesOf));
+        return lineages.computeIfAbsent(type, first -> GraphSearch.from(List.of(type), this::supertypesOf));
     }
 
     private Stream<MethodNode> declarationsOf(MethodInsnNode call) {

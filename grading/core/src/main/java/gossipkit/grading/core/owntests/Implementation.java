@@ -21,7 +21,7 @@ public final class Implementation {
 
         this.compiled = compiled;
         try {
-            this.host = BenchKind.of(compiled.lab()).host(compiled, () -> secret);
+            this.host = TestConnector.of(compiled.lab()).host(compiled, () -> secret);
         } catch (ReflectiveOperationException e) {
             throw new GraderFault(name() + " cannot be loaded: " + e.getMessage(), e);
         }

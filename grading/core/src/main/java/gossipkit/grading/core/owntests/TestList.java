@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.sandbox.TestProcess;
-import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.remote.testrunner.TestMethod;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,11 +31,11 @@ final class TestList {
         }
     }
 
-    private final TestCode code;
+    private final TestBytecode code;
     private final SortedMap<String, Test> tests = new TreeMap<>();
-    private final List<LeftOut> leftOut = new ArrayList<>();
+    private final List<UngradedCode> leftOut = new ArrayList<>();
 
-    TestList(TestCode code, TestProcess process) {
+    TestList(TestBytecode code, TestProcess process) {
         this.code = code;
         List<List<TestMethod>> ofClasses =
                 code.classNames().stream().map(process::find).toList();
@@ -116,7 +116,7 @@ final class TestList {
         return List.copyOf(tests.values());
     }
 
-    List<LeftOut> leftOut() {
+    List<UngradedCode> leftOut() {
         return leftOut;
     }
 }

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.owntests;
 
-import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.submission.UngradedCode;
 import java.util.List;
 
 /**
@@ -11,7 +11,8 @@ import java.util.List;
  * @param remarks notes for the learner about the sources
  * @param unrelated the names of the tests that never use the lab's classes, and the places of code that only they use
  */
-public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks, List<String> unrelated) {
+public record TestResults(
+        List<OwnTestResult> tests, List<UngradedCode> leftOut, List<String> remarks, List<String> unrelated) {
 
     /** The results of a submission whose tests could not be graded. */
     public static final TestResults NONE = new TestResults(List.of(), List.of(), List.of());
@@ -25,7 +26,7 @@ public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<Strin
     }
 
     /** Results in which everything belongs to the lab. */
-    public TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks) {
+    public TestResults(List<OwnTestResult> tests, List<UngradedCode> leftOut, List<String> remarks) {
         this(tests, leftOut, remarks, List.of());
     }
 

@@ -11,11 +11,11 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.testrunner.DataClass;
+import gossipkit.grading.remote.testrunner.DataFileClass;
 import gossipkit.grading.remote.testrunner.TestMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,16 +43,16 @@ public final class TestRunner {
             + " Check what the code does, for example with assertEquals.";
 
     private final SubjectSources sources;
-    private final TestCode code;
-    private final List<OwnTest> results = new ArrayList<>();
-    private final List<LeftOut> leftOut;
+    private final TestBytecode code;
+    private final List<OwnTestResult> results = new ArrayList<>();
+    private final List<UngradedCode> leftOut;
     private final Set<String> unrelated;
     private final List<String> remarks;
     private final Set<Implementation> earned = new HashSet<>();
 
     private TestRunner(SubjectSources sources, CompiledTests compiled) {
         this.sources = sources;
-        this.code = new TestCode(sources, compiled);
+        this.code = new TestBytecode(sources, compiled);
         this.leftOut = new ArrayList<>(compiled.leftOut());
         this.unrelated = new HashSet<>(compiled.unrelated());
         this.remarks = new ArrayList<>(LabKind.of(sources.lab()).remarksOnMove(sources.files()));
@@ -83,15 +83,20 @@ public final class TestRunner {
             TestProcess process,
             Progress progress)
             throws Ungradable {
-        CompiledTests withData = CsvFiles.addedTo(compiled, sources);
+        CompiledTests withData = CsvSourceRewriter.addedTo(compiled, sources);
         process.load(withData, seed);
         Optional<Consumer<Implementation>> linked =
-                BenchKind.of(sources.lab()).linker(sources.lab(), withData, process, seed);
+                TestConnector.of(sources.lab()).linker(sources.lab(), withData, process, seed);
         TestRunner runner = new TestRunner(sources.withoutData(), compiled);
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
             TestBench ready = bench.get();
-            runner.run(tests, new Runs(process, linked), ready, Rounds.of(sources, ready.reference(), seed), progress);
+            runner.run(
+                    tests,
+                    new SingleTestRunner(process, linked),
+                    ready,
+                    TestRounds.of(sources, ready.reference(), seed),
+                    progress);
         }
         return runner.results();
     }
@@ -113,17 +118,17 @@ public final class TestRunner {
         return all.stream().limit(Limits.TESTS).toList();
     }
 
-    private void run(List<Test> tests, Runs runs, TestBench bench, Rounds rounds, Progress progress) {
-        Contradictions contradictions = new Contradictions(runs, bench, rounds);
-        Map<Test, Trial> passed = new LinkedHashMap<>();
+    private void run(List<Test> tests, SingleTestRunner runs, TestBench bench, TestRounds rounds, Progress progress) {
+        GuessDetector contradictions = new GuessDetector(runs, bench, rounds);
+        Map<Test, SingleTestGrader> passed = new LinkedHashMap<>();
         for (int start = 0; start < tests.size(); start += GROUP_SIZE) {
-            Map<Test, Trial> group = new LinkedHashMap<>();
+            Map<Test, SingleTestGrader> group = new LinkedHashMap<>();
             for (Test test : tests.subList(start, Math.min(tests.size(), start + GROUP_SIZE))) {
                 try {
-                    Trial trial = new Trial(runs, bench, rounds, test, contradictions);
+                    SingleTestGrader trial = new SingleTestGrader(runs, bench, rounds, test, contradictions);
                     trial.findKills();
                     group.put(test, trial);
-                } catch (Rejected rejected) {
+                } catch (TestRejectedException rejected) {
                     reject(test, rejected);
                 }
                 progress.ended(tests.indexOf(test), tests.size());
@@ -132,7 +137,7 @@ public final class TestRunner {
             passed.putAll(group);
         }
         if (sources.lab().isTestsOnly() && killWithoutAssertion(tests, passed, bench)) {
-            passed.values().forEach(Trial::forfeitKills);
+            passed.values().forEach(SingleTestGrader::forfeitKills);
             remarks.add(NO_ASSERTION);
         }
         // A slow test at the end must not use up the time that the kills of the others still need.
@@ -141,14 +146,14 @@ public final class TestRunner {
             contradictions.search();
             runs.restart();
             passed.forEach((test, trial) -> confirm(test, trial, contradictions, tests.size()));
-        } catch (Rejected outOfTime) {
+        } catch (TestRejectedException outOfTime) {
             passed.keySet().forEach(test -> reject(test, outOfTime));
         }
         progress.ended(tests.size(), tests.size());
-        results.sort(Comparator.comparing(OwnTest::name));
+        results.sort(Comparator.comparing(OwnTestResult::name));
     }
 
-    private void finish(Test test, Trial trial) {
+    private void finish(Test test, SingleTestGrader trial) {
         trial.finish();
         if (trial.untried() > 0) {
             String why = "the time ran out before " + test.name() + " had met " + trial.untried() + " of the mutants.";
@@ -157,7 +162,7 @@ public final class TestRunner {
     }
 
     /** In some classes every mutant throws an exception, so mere calls would earn all points. */
-    private boolean killWithoutAssertion(List<Test> tests, Map<Test, Trial> passed, TestBench bench) {
+    private boolean killWithoutAssertion(List<Test> tests, Map<Test, SingleTestGrader> passed, TestBench bench) {
         List<TestMethod> killers = passed.keySet().stream()
                 .filter(test -> !passed.get(test).killed().isEmpty())
                 .map(Test::method)
@@ -170,7 +175,7 @@ public final class TestRunner {
     }
 
     /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
-    private void confirm(Test test, Trial trial, Contradictions contradictions, int tests) {
+    private void confirm(Test test, SingleTestGrader trial, GuessDetector contradictions, int tests) {
         List<Implementation> disputed = contradictions.forfeitedBy(test);
         List<Implementation> kills = new ArrayList<>(trial.killed());
         kills.removeAll(disputed);
@@ -178,7 +183,7 @@ public final class TestRunner {
             trial.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
             kills.retainAll(trial.killed());
             earned.addAll(kills);
-            results.add(new OwnTest(
+            results.add(new OwnTestResult(
                     test.name(),
                     Optional.empty(),
                     kills.stream().map(Implementation::name).toList(),
@@ -186,55 +191,56 @@ public final class TestRunner {
                     trial.wrongRows().stream().map(row -> fault(test, row)).toList(),
                     contradictions.contradicting(test),
                     disputed.stream().map(Implementation::name).toList()));
-        } catch (Rejected rejected) {
+        } catch (TestRejectedException rejected) {
             reject(test, rejected);
         }
     }
 
-    private void reject(Test test, Rejected rejected) {
+    private void reject(Test test, TestRejectedException rejected) {
         if (rejected.result().trapped()) {
             leftOut.add(leftOutAtFailure(test, rejected.result()));
         } else {
-            results.add(OwnTest.wrong(test.name(), fault(test, rejected)));
+            results.add(OwnTestResult.wrong(test.name(), fault(test, rejected)));
         }
     }
 
-    private Fault fault(Test test, Rejected rejected) {
+    private OwnTestFailure fault(Test test, TestRejectedException rejected) {
         TestResult result = rejected.result();
-        return new Fault(
+        return new OwnTestFailure(
                 rejected.on(),
                 result.outcome(),
                 result.message(),
                 leftOutAtFailure(test, result).place());
     }
 
-    private LeftOut leftOutAtFailure(Test test, TestResult result) {
-        LeftOut cut =
-                new LeftOut(Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
+    private UngradedCode leftOutAtFailure(Test test, TestResult result) {
+        UngradedCode cut = new UngradedCode(
+                Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
         Verdict cause = result.trapped() && code.traps().contains(cut) ? cut.cause() : Verdict.FORBIDDEN;
-        if (result.message().startsWith(DataClass.MISSING)) {
+        if (result.message().startsWith(DataFileClass.MISSING)) {
             return leftOutAtDeclaration(test, Verdict.NOT_FOUND, result.message());
         }
         return result.line() > 0
-                ? new LeftOut(Optional.of(test.name()), result.file(), result.line(), cause, result.message())
+                ? new UngradedCode(Optional.of(test.name()), result.file(), result.line(), cause, result.message())
                 : leftOutAtDeclaration(test, Verdict.FORBIDDEN, result.message());
     }
 
-    private LeftOut leftOutAtDeclaration(Test test, Verdict cause, String reason) {
+    private UngradedCode leftOutAtDeclaration(Test test, Verdict cause, String reason) {
         return code.leftOut(Optional.of(test.name()), test.method(), cause, reason);
     }
 
     /** Also lists forbidden or broken code that no test has reached, since a test may reach it after the next edit. */
     private TestResults results() throws Ungradable {
-        Set<String> places = leftOut.stream().map(LeftOut::place).collect(Collectors.toCollection(HashSet::new));
+        Set<String> places = leftOut.stream().map(UngradedCode::place).collect(Collectors.toCollection(HashSet::new));
         code.traps().stream().filter(trap -> places.add(trap.place())).forEach(leftOut::add);
         foldCodeOfOtherLabs();
-        leftOut.sort(LeftOut.ORDER);
+        leftOut.sort(UngradedCode.ORDER);
         if (results.isEmpty()) {
             throw nothingToGrade();
         }
         List<String> shown = Stream.concat(
-                        results.stream().map(OwnTest::name), leftOut.stream().map(LeftOut::testOrPlace))
+                        results.stream().map(OwnTestResult::name),
+                        leftOut.stream().map(UngradedCode::testOrPlace))
                 .filter(unrelated::contains)
                 .toList();
         return new TestResults(results, leftOut, remarks, shown);
@@ -242,7 +248,7 @@ public final class TestRunner {
 
     /** Code that neither compiles nor uses the lab's classes belongs to another lab, unless it misspells their names. */
     private void foldCodeOfOtherLabs() {
-        List<LeftOut> folded = leftOut.stream()
+        List<UngradedCode> folded = leftOut.stream()
                 .filter(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()))
                 .toList();
         leftOut.removeAll(folded);
@@ -261,7 +267,7 @@ public final class TestRunner {
             return new Ungradable(
                     Verdict.NOT_FOUND, sources.name(), "no test in " + sources.name() + ": write @Test before each");
         }
-        LeftOut first = leftOut.stream()
+        UngradedCode first = leftOut.stream()
                 .filter(one -> one.test().isPresent())
                 .findFirst()
                 .orElse(leftOut.get(0));

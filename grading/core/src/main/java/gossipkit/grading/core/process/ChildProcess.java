@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A child process that unpacks, compiles or runs a submission. It answers requests in frames over a pipe, and is killed
- * if it exceeds its CPU limits or stops answering. If it has an {@link OwnUser}, all it started dies too.
+ * if it exceeds its CPU limits or stops answering. If it has an {@link ReservedUser}, all it started dies too.
  */
 public final class ChildProcess implements AutoCloseable {
 
@@ -24,13 +24,13 @@ public final class ChildProcess implements AutoCloseable {
     /** The exit codes after SIGKILL and SIGTERM. */
     private static final List<Integer> SIGNALLED = List.of(137, 143);
 
-    private final Optional<OwnUser> user;
+    private final Optional<ReservedUser> user;
     private final Process process;
     private final Frames frames;
     private final Watchdog watchdog;
 
     /**
-     * @param command what to run, with {@link OwnUser#ID} where the number of a user of its own is needed
+     * @param command what to run, with {@link ReservedUser#ID} where the number of a user of its own is needed
      * @param limit the CPU time limit for one request
      * @param life the CPU time limit for all requests together
      * @throws GraderFault if it cannot be started
@@ -40,12 +40,12 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     public ChildProcess(List<String> command, Duration limit, Duration life, CpuTimeSource source) {
-        user = OwnUser.neededBy(command);
+        user = ReservedUser.neededBy(command);
         try {
             process = ChildEnvironment.program(user.map(own -> own.in(command)).orElse(command))
                     .start();
         } catch (IOException e) {
-            user.ifPresent(OwnUser::close);
+            user.ifPresent(ReservedUser::close);
             throw new GraderFault("a process for the submission cannot be started: " + e.getMessage(), e);
         }
         frames = new Frames(process.getInputStream(), process.getOutputStream(), Protocol.FRAME_BYTES_MAX);
@@ -89,7 +89,7 @@ public final class ChildProcess implements AutoCloseable {
         return ProcessTree.of(process);
     }
 
-    public Optional<OwnUser> user() {
+    public Optional<ReservedUser> user() {
         return user;
     }
 
@@ -176,7 +176,7 @@ public final class ChildProcess implements AutoCloseable {
         } catch (IOException alreadyBroken) {
             return;
         } finally {
-            user.ifPresent(OwnUser::close);
+            user.ifPresent(ReservedUser::close);
         }
     }
 

@@ -18,7 +18,7 @@ public interface CpuTimeSource {
         if (ProcFs.TELLS_OF_THREADS) {
             return new ProcFs();
         }
-        return OperatingSystem.WINDOWS.isCurrent() ? JDK : JDK.orElse(new Ps());
+        return OperatingSystem.WINDOWS.isCurrent() ? JDK : JDK.orElse(new PsCpuTimeSource());
     }
 
     /** The times so far; none if the process has ended, or the system does not tell. */

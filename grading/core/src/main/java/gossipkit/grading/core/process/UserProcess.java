@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
-/** A running process of a submission, found in /proc by the user id that {@link OwnUser} has reserved for it. */
+/** A running process of a submission, found in /proc by the user id that {@link ReservedUser} has reserved for it. */
 record UserProcess(int user, long pid) {
 
     private static final Pattern DEAD = Pattern.compile("(?m)^State:\\s+[ZX]");
@@ -30,7 +30,7 @@ record UserProcess(int user, long pid) {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path folder : folders) {
                 int user = user(folder);
-                if (user >= OwnUser.FIRST && user <= OwnUser.LAST && isAliveHere(folder)) {
+                if (user >= ReservedUser.FIRST && user <= ReservedUser.LAST && isAliveHere(folder)) {
                     found.add(new UserProcess(
                             user, Long.parseLong(folder.getFileName().toString())));
                 }

@@ -74,7 +74,7 @@ public record CheckReport(
                 result.outcome(),
                 broken(result),
                 result.failure().map(failure -> Message.of(check.lab(), check.id(), failure)),
-                check.lab().terms().allowed(Hints.of(check, result.outcome(), result.failure())),
+                check.lab().terms().allowed(HintSelector.of(check, result.outcome(), result.failure())),
                 result.token().map(Token::toString),
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN).flatMap(run -> diagram(run, result)),
                 story.map(CheckReport::isAlone).orElse(false),

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.result;
 
-import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.CallOutput;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.Minimiser;
@@ -27,7 +27,7 @@ public record CheckResult(
         Optional<Failure> failure,
         Optional<Token> token,
         Optional<Run> run,
-        List<Print> prints,
+        List<CallOutput> prints,
         List<RecordedCall> calls,
         List<Object> sample) {
 

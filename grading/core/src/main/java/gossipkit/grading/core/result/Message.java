@@ -135,12 +135,13 @@ public record Message(
         }
         String start = rule.map(broken -> broken + ", ").orElse("") + "expected ";
         String middle = ", found ";
-        Mismatch whole = new Mismatch(
+        ValueMismatch whole = new ValueMismatch(
                 failure.expected().orElse("").replace('\n', ' '),
                 found().lines().findFirst().orElse(""));
         int room = Math.max(2 * PART_CHARS_MIN, charsMax - start.length() - middle.length());
         int foundMax = Math.max(room / 2, room - whole.expected().length());
-        Mismatch shown = whole.within(room - Math.min(foundMax, whole.found().length()), foundMax);
+        ValueMismatch shown =
+                whole.within(room - Math.min(foundMax, whole.found().length()), foundMax);
         return start + shown.expected() + middle + shown.found();
     }
 }

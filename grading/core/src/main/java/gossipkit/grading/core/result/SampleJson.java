@@ -31,7 +31,7 @@ public final class SampleJson {
     public static final String NONE = "[]";
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .annotationIntrospector(new NamedSteps())
+            .annotationIntrospector(new StepJsonFormat())
             .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
             .visibility(PropertyAccessor.FIELD, Visibility.ANY)
             // Generated strings may hold half a surrogate pair, which UTF-8 cannot.

@@ -91,7 +91,7 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
         if (Objects.equals(held, expected)) {
             return Collections.nCopies(2, held == null ? "" : safe(held));
         }
-        Mismatch texts = Mismatch.of(expected == null ? NOTHING : expected, held == null ? NOTHING : held)
+        ValueMismatch texts = ValueMismatch.of(expected == null ? NOTHING : expected, held == null ? NOTHING : held)
                 .within(CHARS_MAX, CHARS_MAX);
         return List.of(safe(texts.found()), safe(texts.expected()));
     }

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.process.OwnUser;
+import gossipkit.grading.core.process.ReservedUser;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param level its name in reports: {@code bwrap}, {@code unshare}, {@code setpriv} or {@code plain}
  * @param keepsFrom what a submission cannot reach from there, for a reader of the report
  * @param stronger how to get a stronger one here, if there are any
- * @param command what stands before the command that is to run in it, with {@link OwnUser#ID} for the user
+ * @param command what stands before the command that is to run in it, with {@link ReservedUser#ID} for the user
  */
 public record Box(String level, String keepsFrom, Optional<String> stronger, List<String> command) {
 

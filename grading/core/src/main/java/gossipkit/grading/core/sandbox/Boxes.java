@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.process.ChildEnvironment;
 import gossipkit.grading.core.process.ChildProcess;
-import gossipkit.grading.core.process.OwnUser;
+import gossipkit.grading.core.process.ReservedUser;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Check;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class Boxes {
             List.of("prlimit", "--nofile=64", "--fsize=0", "--core=0", "--memlock=0");
     private static final List<String> FEW_THREADS = List.of("prlimit", "--nproc=96");
     private static final List<String> OWN_USER =
-            List.of("--reuid", OwnUser.ID, "--regid", OwnUser.ID, "--clear-groups", "--inh-caps=-all");
+            List.of("--reuid", ReservedUser.ID, "--regid", ReservedUser.ID, "--clear-groups", "--inh-caps=-all");
     private static final List<String> DIES_WITH_PARENT = List.of("--pdeathsig", "KILL");
 
     private final Path java = ThisJava.home();
@@ -136,13 +136,13 @@ public final class Boxes {
 
     private static Box setpriv(List<String> locked) {
         List<String> command = Stream.concat(LIMITS.stream(), locked.stream()).toList();
-        if (Container.isOffline()) {
+        if (DockerContainer.isOffline()) {
             return new Box("setpriv", "files, other processes or other machines", Optional.empty(), command);
         }
         return new Box(
                 "setpriv",
                 "files or other processes, but with access to the network",
-                Optional.of(Container.isInside() ? "add --network none to docker run" : Bubblewrap.howToGet()),
+                Optional.of(DockerContainer.isInside() ? "add --network none to docker run" : Bubblewrap.howToGet()),
                 command);
     }
 

@@ -9,9 +9,9 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
@@ -99,7 +99,7 @@ final class CompilerHost {
 
     private void write(CompiledTests compiled) {
         answer.u8(COMPILED);
-        Lists.write(answer, compiled.leftOut(), Codec.of(LeftOut.class)::write);
+        Lists.write(answer, compiled.leftOut(), Codec.of(UngradedCode.class)::write);
         Lists.write(answer, compiled.unrelated(), Encoder::text);
         answer.classes(compiled.classes());
     }

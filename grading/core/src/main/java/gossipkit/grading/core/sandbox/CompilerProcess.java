@@ -1,18 +1,18 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabClassStub;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.compiler.OwnTestsCompiler;
-import gossipkit.grading.core.compiler.StandIn;
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
@@ -76,7 +76,7 @@ final class CompilerProcess implements AutoCloseable {
                 sources,
                 answer -> new CompiledTests(
                         sources.name(),
-                        Lists.readAll(answer, LeftOut.class),
+                        Lists.readAll(answer, UngradedCode.class),
                         Lists.read(answer, Decoder::text),
                         answer.classes()));
         OwnTestsCompiler.requireAllowed(compiled, sources.lab());
@@ -105,7 +105,7 @@ final class CompilerProcess implements AutoCloseable {
     private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
         String problem;
         try {
-            exchangeOnce(CompilerHost.BASE, StandIn.subject(sources.lab()), Decoder::takeRest);
+            exchangeOnce(CompilerHost.BASE, LabClassStub.subject(sources.lab()), Decoder::takeRest);
             return;
         } catch (IOException died) {
             problem = endDeadCompiler().isPresent()
@@ -114,7 +114,7 @@ final class CompilerProcess implements AutoCloseable {
         } catch (Ungradable refused) {
             problem = refused.reason();
         }
-        throw StandIn.failed(sources, problem);
+        throw LabClassStub.failed(sources, problem);
     }
 
     private <T> T exchangeOnce(int kind, SubjectSources sources, Decoder.Reader<T> compiled)

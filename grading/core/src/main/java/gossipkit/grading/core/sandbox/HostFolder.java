@@ -1,7 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.OwnerOnly;
+import gossipkit.grading.core.base.OwnerOnlyPermissions;
 import gossipkit.grading.core.base.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class HostFolder {
         TemporaryFolder folder = TemporaryFolder.createForAll("host");
         try {
             content.accept(folder.path());
-            for (Path file : OwnerOnly.isSupported() ? all(folder.path()) : List.<Path>of()) {
+            for (Path file : OwnerOnlyPermissions.isSupported() ? all(folder.path()) : List.<Path>of()) {
                 String access = Files.isDirectory(file) ? "rwxr-xr-x" : "rw-r--r--";
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(access));
             }

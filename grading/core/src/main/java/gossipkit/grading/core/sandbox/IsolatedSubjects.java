@@ -9,8 +9,8 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
@@ -26,7 +26,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     private final Box box;
     private final CompilerProcess compiler;
     private final SpareHost hosts;
-    private final Map<Lab, Hosting> byLab = new ConcurrentHashMap<>();
+    private final Map<Lab, SubmissionHosting> byLab = new ConcurrentHashMap<>();
     private final Map<Lab, Boolean> referencePasses = new ConcurrentHashMap<>();
 
     private IsolatedSubjects(TemporaryFolder folder, Duration callLimit) {
@@ -82,7 +82,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
 
     /** As {@link #load(SubjectSources)}, without first asking whether the reference passes here. */
     public LoadedSubject loadUnguarded(SubjectSources sources) throws Ungradable {
-        return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
+        return LoadedSubject.from(new SubjectOrigin(sources, compile(sources), this::load));
     }
 
     /** Ends the compiler's process, which holds a quarter of a grade's memory. */
@@ -91,7 +91,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
         requireFairSandbox(sources, false);
         CompiledSubject compiled = compile(sources);
         compiler.close();
-        return LoadedSubject.from(new Origin(sources, compiled, this::load));
+        return LoadedSubject.from(new SubjectOrigin(sources, compiled, this::load));
     }
 
     /** @throws Ungradable as {@link #load(SubjectSources)} */
@@ -100,8 +100,9 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
         return compiler.compile(sources);
     }
 
-    private Hosting hostingOf(Lab lab) {
-        return byLab.computeIfAbsent(lab, first -> Hosting.Kind.of(lab).open(lab, hosts));
+    private SubmissionHosting hostingOf(Lab lab) {
+        return byLab.computeIfAbsent(
+                lab, first -> SubmissionHosting.Kind.of(lab).open(lab, hosts));
     }
 
     /**  Learners may read the reason, so it names no check. */
@@ -138,7 +139,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     @Override
     public void close() {
         hosts.close();
-        byLab.values().stream().filter(own -> own != hosts).forEach(Hosting::close);
+        byLab.values().stream().filter(own -> own != hosts).forEach(SubmissionHosting::close);
         compiler.close();
         // A compiler that was killed leaves its own files there.
         folder.close();

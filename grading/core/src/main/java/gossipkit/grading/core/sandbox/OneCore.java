@@ -1,8 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.process.OwnUser;
 import gossipkit.grading.core.process.ProcFs;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.process.ReservedUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class OneCore {
      * @param box the JVM, and the processes around it
      * @param user whose they are: in a container, not even root may tie the threads of others
      */
-    static void shareWith(List<ProcessHandle> box, Optional<OwnUser> user) {
+    static void shareWith(List<ProcessHandle> box, Optional<ReservedUser> user) {
         if (!(Thread.currentThread() instanceof SubjectThread)) {
             return;
         }
@@ -56,9 +56,9 @@ final class OneCore {
                 && Files.readString(thread.resolve("comm")).equals("java\n");
     }
 
-    private static void tie(String thread, String core, Optional<OwnUser> user) throws IOException {
+    private static void tie(String thread, String core, Optional<ReservedUser> user) throws IOException {
         List<String> command = new ArrayList<>();
-        user.ifPresent(own -> command.addAll(own.in(List.of("setpriv", "--reuid", OwnUser.ID))));
+        user.ifPresent(own -> command.addAll(own.in(List.of("setpriv", "--reuid", ReservedUser.ID))));
         command.addAll(List.of("taskset", "-cp", core, thread));
         new Program(command).run();
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Keeps one host started, so that a grade does not wait for a JVM. Each host still serves one submission only. */
-public final class SpareHost implements Hosts, Hosting {
+public final class SpareHost implements Hosts, SubmissionHosting {
     private final Hosts hosts;
 
     /** It lives as long as they do: a box ends a process when the thread ends that has started it. */

@@ -40,7 +40,7 @@ public final class TestHostJars {
         try (JarOutputStream jar = begin(folder, TestLibrary.ofLearners(Labs.all()), SeedHook.class)) {
             HostJar.add(jar, Simulation.class);
             for (Lab lab : Labs.all()) {
-                Hosting.Kind.of(lab).addForOwnTests(lab, jar, folder);
+                SubmissionHosting.Kind.of(lab).addForOwnTests(lab, jar, folder);
                 GuardedMockito.write(lab, folder);
             }
         }

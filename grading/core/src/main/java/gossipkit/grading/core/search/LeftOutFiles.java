@@ -8,9 +8,9 @@ import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.Outline;
-import gossipkit.grading.core.submission.References;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.TypeReferences;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import java.util.Set;
  *
  * @param main the file that is graded
  */
-record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
+record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFile main) {
 
     /** @param copies why other copies of the used files were skipped, by their paths */
     FileSelection selection(UsedFiles used, Map<String, String> copies, List<String> remarks) {
@@ -33,7 +33,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
         LabKind kind = LabKind.of(wanted.lab());
         Set<String> mentioned = new HashSet<>();
-        used.texts().values().forEach(text -> mentioned.addAll(new References(text).simple()));
+        used.texts().values().forEach(text -> mentioned.addAll(new TypeReferences(text).simple()));
         Set<String> handedOut = handedOutWithProject();
         inventory.sources().stream()
                 .filter(file -> !cameWithTheKit(file))
@@ -89,7 +89,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         Set<String> types = new HashSet<>(project.outline().given());
         project.tests(false)
                 .values()
-                .forEach(text -> types.addAll(Outline.of(text).qualifiedTypes()));
+                .forEach(text -> types.addAll(SourceOutline.of(text).qualifiedTypes()));
         return types;
     }
 

@@ -32,7 +32,8 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
         }
         try {
             SourceTree outside = new FolderTree(lab.id(), handout.root(), isOutsideTheLabs());
-            return hasOtherVersion(new Inventory(lab.id(), outside, new UnpackLimit(lab.id()), new HashMap<>()));
+            return hasOtherVersion(
+                    new SubmissionInventory(lab.id(), outside, new UnpackLimit(lab.id()), new HashMap<>()));
         } catch (IOException | Ungradable unreadable) {
             // Other files in the learner's repository must not stop the grading of the lab's folder.
             return false;
@@ -52,10 +53,11 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
                 && folders.stream().noneMatch(path::startsWith);
     }
 
-    private boolean hasOtherVersion(Inventory outside) throws IOException, Ungradable {
+    private boolean hasOtherVersion(SubmissionInventory outside) throws IOException, Ungradable {
         Path folder = handout.exercise(lab);
-        List<SourceFile> inPlace =
-                Files.isDirectory(folder) ? new Inventory(lab.id(), Map.of(lab.id(), folder)).sources() : List.of();
+        List<SourceFile> inPlace = Files.isDirectory(folder)
+                ? new SubmissionInventory(lab.id(), Map.of(lab.id(), folder)).sources()
+                : List.of();
         WantedClass wanted = WantedClass.of(lab, lab.exercise());
         Predicate<SourceFile> isOfLab = file -> wanted.mayBeIn(file)
                 || inPlace.stream()

@@ -36,7 +36,7 @@ public final class OwnTests {
         Path path = path(argument);
         String name = SubjectFinder.nameOf(path);
         try {
-            TestSearch search = new TestSearch(new Inventory(name, Map.of(name, path)));
+            TestSearch search = new TestSearch(new SubmissionInventory(name, Map.of(name, path)));
             return search.find(lab.isPresent() ? lab.get() : labOf(search.labs(), name));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
@@ -58,7 +58,8 @@ public final class OwnTests {
                 || FileKinds.mayBeData(path) && !path.contains(".jav");
         try {
             SourceTree tree = new FolderTree(name, kit.rootOf(lab).resolve(project), wanted);
-            return new TestSearch(new Inventory(name, tree, new UnpackLimit(name), new HashMap<>())).find(lab);
+            return new TestSearch(new SubmissionInventory(name, tree, new UnpackLimit(name), new HashMap<>()))
+                    .find(lab);
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }

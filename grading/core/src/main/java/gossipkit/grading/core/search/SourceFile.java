@@ -1,6 +1,6 @@
 package gossipkit.grading.core.search;
 
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 
 /**
  * A Java file in a submission. Its text is read when it is needed: most files of a large project never are.
@@ -9,7 +9,7 @@ import gossipkit.grading.core.submission.Outline;
  * @param tree the folder or archive to read it from
  * @param depth how many nested archives enclose it
  */
-record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
+record SourceFile(String path, SourceTree tree, int depth, SourceOutline outline) {
 
     String name() {
         return path.substring(folder().length());

@@ -10,7 +10,7 @@ import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TypeIndex;
@@ -36,11 +36,11 @@ final class SourceSearch {
     private static final int FILES_LISTED = 10;
 
     private final String name;
-    private final Inventory inventory;
+    private final SubmissionInventory inventory;
     private final Map<String, String> passedOver = new LinkedHashMap<>();
 
     /** For one search. */
-    SourceSearch(Inventory inventory) {
+    SourceSearch(SubmissionInventory inventory) {
         this.name = inventory.name();
         this.inventory = inventory;
     }
@@ -54,7 +54,8 @@ final class SourceSearch {
         WantedClass wanted = handedIn(classes).stream().findFirst().orElse(classes.get(0));
         TypeIndex<SourceFile> helpers = helpersOf(wanted);
         Optional<String> substitute = substituteFor(wanted);
-        Copies copies = substitute.isPresent() ? rank(copiesOf(wanted.lab(), substitute.get()), wanted) : rank(wanted);
+        CopyChooser copies =
+                substitute.isPresent() ? rank(copiesOf(wanted.lab(), substitute.get()), wanted) : rank(wanted);
         SourceFile main = copies.choose(file -> used(wanted, file, helpers).codeHash());
         requireNoBetterOneUnread(wanted, main);
         passedOver.putAll(copies.passedOver());
@@ -138,8 +139,8 @@ final class SourceSearch {
                 .toList();
     }
 
-    private Copies copiesOf(Lab lab, String type) throws Ungradable {
-        return new Copies(name, ClassFiles.simpleName(type), declaring(lab, type));
+    private CopyChooser copiesOf(Lab lab, String type) throws Ungradable {
+        return new CopyChooser(name, ClassFiles.simpleName(type), declaring(lab, type));
     }
 
     private List<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
@@ -150,7 +151,7 @@ final class SourceSearch {
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
             throws IOException, Ungradable {
-        Outline outline = main.outline();
+        SourceOutline outline = main.outline();
         if (substituteFor(wanted).isEmpty()) {
             return new UsedFiles(inventory, helpers, main, outline.packageName()).add(wanted.file(), main);
         }
@@ -164,7 +165,7 @@ final class SourceSearch {
     private void addOtherClasses(Lab lab, SourceFile main, UsedFiles used) throws IOException, Ungradable {
         for (String type : requiredHere(lab)) {
             if (declaring(lab, type).stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
-                Copies copies =
+                CopyChooser copies =
                         rank(UsedFiles.preferNear(copiesOf(lab, type), main), WantedClass.of(lab, lab.exercise()));
                 SourceFile chosen = copies.choose();
                 passedOver.putAll(copies.passedOver());
@@ -207,7 +208,7 @@ final class SourceSearch {
         return helpers;
     }
 
-    private Copies rank(WantedClass wanted) throws Ungradable {
+    private CopyChooser rank(WantedClass wanted) throws Ungradable {
         List<SourceFile> all = inventory.sources();
         List<SourceFile> files = all.stream().filter(wanted::mayBeIn).toList();
         // The only file, and so broken that it declares nothing: the compiler can say why.
@@ -220,13 +221,13 @@ final class SourceSearch {
         return rank(written(wanted, files), wanted);
     }
 
-    private Copies written(WantedClass wanted, List<SourceFile> files) throws Ungradable {
-        return new Copies(name, wanted.name(), files)
+    private CopyChooser written(WantedClass wanted, List<SourceFile> files) throws Ungradable {
+        return new CopyChooser(name, wanted.name(), files)
                 .prefer(wanted.isStarter().negate(), "it is the starter, as it was handed out")
                 .prefer(file -> file.declares(wanted.name()), "it does not declare the class " + wanted.name());
     }
 
-    private Copies rank(Copies copies, WantedClass wanted) {
+    private CopyChooser rank(CopyChooser copies, WantedClass wanted) {
         Lab lab = wanted.lab();
         String expected = SubjectPackage.ofLearners(lab);
         return copies.preferNoBackup()
@@ -265,7 +266,7 @@ final class SourceSearch {
             return Optional.empty();
         }
         try {
-            Copies copies = rank(UsedFiles.preferNear(written(bonus.get(), files), main), bonus.get());
+            CopyChooser copies = rank(UsedFiles.preferNear(written(bonus.get(), files), main), bonus.get());
             SourceFile chosen = copies.choose();
             passedOver.putAll(copies.passedOver());
             return Optional.of(used(base, main, helpers).add(bonus.get().file(), chosen));

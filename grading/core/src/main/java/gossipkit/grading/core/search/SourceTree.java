@@ -4,7 +4,7 @@ import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -71,7 +71,7 @@ public interface SourceTree {
     }
 
     private static boolean beginsLikeJava(FileTree tree, String file) throws IOException, Ungradable {
-        return Outline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
+        return SourceOutline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
                 .beginsLikeJava();
     }
 

@@ -168,7 +168,7 @@ public final class SubjectFinder {
 
     private static SubjectSources search(String name, List<Lab> labs, Path path) throws Ungradable {
         try {
-            return new SourceSearch(new Inventory(name, Map.of(name, path))).find(WantedClass.ofEach(labs));
+            return new SourceSearch(new SubmissionInventory(name, Map.of(name, path))).find(WantedClass.ofEach(labs));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }

@@ -14,8 +14,8 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectOrigin;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.purity.Gate;
@@ -91,14 +91,14 @@ public final class Subjects implements SubjectLoader {
 
     @Override
     public LoadedSubject load(SubjectSources sources) throws Ungradable {
-        return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
+        return LoadedSubject.from(new SubjectOrigin(sources, compile(sources), this::load));
     }
 
     @Override
-    public LoadedSubject loadLast(SubjectSources sources, Consumer<Origin> early) throws Ungradable {
+    public LoadedSubject loadLast(SubjectSources sources, Consumer<SubjectOrigin> early) throws Ungradable {
         CompiledSubject base = compileTogether(sources.base());
-        early.accept(new Origin(sources.base(), base, this::load));
-        return LoadedSubject.from(new Origin(sources, withBonus(base, sources), this::load));
+        early.accept(new SubjectOrigin(sources.base(), base, this::load));
+        return LoadedSubject.from(new SubjectOrigin(sources, withBonus(base, sources), this::load));
     }
 
     /** Parses, reads and loads. */

@@ -134,7 +134,7 @@ public record Submission(
     }
 
     interface Reader<T> {
-        T read(Inventory all) throws IOException, Ungradable;
+        T read(SubmissionInventory all) throws IOException, Ungradable;
     }
 
     <T> T open(Reader<T> reader) throws Ungradable {
@@ -144,13 +144,13 @@ public record Submission(
         try {
             if (snapshot.isPresent()) {
                 try (OpenTree files = snapshot.get().get()) {
-                    return reader.read(new Inventory(name, files, new UnpackLimit(name), new HashMap<>()));
+                    return reader.read(new SubmissionInventory(name, files, new UnpackLimit(name), new HashMap<>()));
                 }
             }
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);
             }
-            return reader.read(new Inventory(name, uploads));
+            return reader.read(new SubmissionInventory(name, uploads));
         } catch (UsageError e) {
             throw new Ungradable(Verdict.NOT_FOUND, name, e.getMessage());
         } catch (IOException | RuntimeException e) {

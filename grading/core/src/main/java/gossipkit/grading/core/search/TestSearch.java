@@ -2,15 +2,15 @@ package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.JavaLexer;
-import gossipkit.grading.core.base.Reachable;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TypeIndex;
@@ -61,9 +61,9 @@ final class TestSearch {
 
     private final Set<String> foldersOfLab = new HashSet<>();
     private final String name;
-    private final Inventory inventory;
+    private final SubmissionInventory inventory;
 
-    TestSearch(Inventory inventory) throws IOException, Ungradable {
+    TestSearch(SubmissionInventory inventory) throws IOException, Ungradable {
         this.name = inventory.name();
         this.inventory = inventory;
         inventory.openArchives(file -> false);
@@ -122,16 +122,16 @@ final class TestSearch {
         SortedMap<String, String> all = new TreeMap<>(LabKind.of(lab).moved(texts));
         lab.project().tests(false).forEach((path, text) -> all.put(OF_LAB + path, text));
         TypeIndex<String> types = new TypeIndex<>(lab);
-        all.forEach((path, text) -> types.add(path, Outline.of(text)));
+        all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));
         SubjectPackage.usableByTests(lab).forEach(type -> types.add(OF_LAB, type));
         additionsTo(lab).forEach(type -> types.add(OF_LAB, type));
 
         Map<String, List<String>> uses = new HashMap<>(Map.of(OF_LAB, List.of()));
         all.forEach((path, text) ->
                 uses.put(path, types.filesUsedBy(CLASS_IN_STRING.matcher(text).replaceAll("$1.class + \""))));
-        Set<String> users = Reachable.leadingTo(List.of(OF_LAB), all.keySet(), uses::get);
+        Set<String> users = GraphSearch.leadingTo(List.of(OF_LAB), all.keySet(), uses::get);
         users.retainAll(texts.keySet());
-        Set<String> needed = Reachable.from(users, uses::get);
+        Set<String> needed = GraphSearch.from(users, uses::get);
         files.stream()
                 .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(OF_LAB))
                 .forEach(file -> foldersOfLab.add(file.folder()));
@@ -252,7 +252,7 @@ final class TestSearch {
                 .add(file));
         List<SourceFile> chosen = new ArrayList<>();
         for (List<SourceFile> copies : byClass.values()) {
-            chosen.add(new Copies(name, typeOf(copies.get(0)), copies)
+            chosen.add(new CopyChooser(name, typeOf(copies.get(0)), copies)
                     .preferNoBackup()
                     .preferLatest(inventory.order())
                     .preferPlain()
@@ -304,10 +304,10 @@ final class TestSearch {
         SortedMap<String, String> given = lab.project().handedOut().tests(false);
         SortedMap<String, String> all =
                 new TreeMap<>(given.isEmpty() ? texts : LabKind.of(lab).moved(texts));
-        all.forEach((path, text) -> types.add(path, Outline.of(text)));
+        all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));
         // The teacher's tests may have helpers and base classes that the learner has not handed in.
         given.forEach((path, text) -> {
-            Outline outline = Outline.of(text);
+            SourceOutline outline = SourceOutline.of(text);
             if (outline.qualifiedTypes().stream()
                             .allMatch(type -> types.declaring(type).isEmpty())
                     && all.putIfAbsent(path, text) == null) {
@@ -317,9 +317,10 @@ final class TestSearch {
         Set<String> tests = tests(all, types);
         tests.retainAll(texts.keySet());
         // Copies of the given tests earn nothing, and would use up the limit on the number of tests.
-        Set<String> copies = given.values().stream().map(SourceCode::ofJava).collect(Collectors.toSet());
+        Set<String> copies =
+                given.values().stream().map(SourceNormalizer::ofJava).collect(Collectors.toSet());
         List<String> own = tests.stream()
-                .filter(path -> !copies.contains(SourceCode.ofJava(texts.get(path)))
+                .filter(path -> !copies.contains(SourceNormalizer.ofJava(texts.get(path)))
                         || hasOwnData && texts.get(path).contains(CSV_SOURCE))
                 .toList();
         all.keySet().retainAll(types.reachedFrom(own.isEmpty() ? tests : own, all));

@@ -3,9 +3,9 @@ package gossipkit.grading.core.search;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.submission.References;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.TypeIndex;
+import gossipkit.grading.core.submission.TypeReferences;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class UsedFiles {
      * @param main the file of the lab's class; copies near it are preferred
      * @param topPackage the package that file names are relative to
      */
-    UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main, String topPackage) {
+    UsedFiles(SubmissionInventory inventory, TypeIndex<SourceFile> helpers, SourceFile main, String topPackage) {
         this.subject = inventory.name();
         this.helpers = helpers;
         this.order = inventory.order();
@@ -115,7 +115,7 @@ final class UsedFiles {
             notUtf8.add(name);
         }
         texts.put(name, TextFile.decode(bytes));
-        References references = new References(texts.get(name));
+        TypeReferences references = new TypeReferences(texts.get(name));
         Set<String> needed = helpers.usedBy(file.outline().packageName(), references);
         needed.removeIf(type -> !declared.contains(type) && isNamesake(type, references));
         return needed;
@@ -125,7 +125,7 @@ final class UsedFiles {
      * Whether a stray class only shares its name with an imported type. A {@code Clock} among the tests, or in an old
      * folder, was never compiled with a file that imports {@code java.time.*}, and must not hide the JDK's.
      */
-    private boolean isNamesake(String type, References references) {
+    private boolean isNamesake(String type, TypeReferences references) {
         String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
         return !references.qualified().contains(type)
                 && helpers.declaring(type).stream().noneMatch(helper -> isInPlace(helper, main))
@@ -143,7 +143,8 @@ final class UsedFiles {
     }
 
     private SourceFile choose(String type) throws IOException, Ungradable {
-        Copies copies = new Copies(subject, type.substring(type.lastIndexOf('.') + 1), helpers.declaring(type));
+        CopyChooser copies =
+                new CopyChooser(subject, type.substring(type.lastIndexOf('.') + 1), helpers.declaring(type));
         SourceFile chosen = preferNear(copies, main)
                 .preferNoBackup()
                 .preferLatest(order)
@@ -154,7 +155,7 @@ final class UsedFiles {
     }
 
     /** Among several versions of a project, prefers the copy that lies closest to the graded main file. */
-    static Copies preferNear(Copies copies, SourceFile main) {
+    static CopyChooser preferNear(CopyChooser copies, SourceFile main) {
         String reason = "the copy near " + main.path() + " counts";
         return copies.prefer(file -> isInPlace(file, main), reason)
                 .preferLeast(file -> -commonFolders(file, main), reason);

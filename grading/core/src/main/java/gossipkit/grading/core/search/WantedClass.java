@@ -3,7 +3,7 @@ package gossipkit.grading.core.search;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -31,7 +31,7 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
 
     /** This class, for learners who were also given that text as a starter. */
     WantedClass withStarter(String text) {
-        String code = Outline.of(text).codeHash();
+        String code = SourceOutline.of(text).codeHash();
         return new WantedClass(lab, name, isStarter.or(file -> file.codeHash().equals(code)));
     }
 

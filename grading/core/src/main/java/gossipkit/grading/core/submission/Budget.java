@@ -27,7 +27,7 @@ public final class Budget {
     private boolean interrupted;
     private volatile boolean metLimit;
     private volatile boolean cutsShort = true;
-    private volatile Hangs hangs = new Hangs();
+    private volatile HangCounter hangs = new HangCounter();
 
     /** A whole one. */
     public Budget() {
@@ -52,11 +52,11 @@ public final class Budget {
     synchronized void beginTask() {
         stepsOfTaskMax = stepsOfTask();
         refill();
-        hangs = new Hangs();
+        hangs = new HangCounter();
         metLimit = false;
     }
 
-    public Hangs hangs() {
+    public HangCounter hangs() {
         return hangs;
     }
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param classes the class files, by binary name
  */
 public record CompiledTests(
-        String name, List<LeftOut> leftOut, List<String> unrelated, SortedMap<String, byte[]> classes) {
+        String name, List<UngradedCode> leftOut, List<String> unrelated, SortedMap<String, byte[]> classes) {
 
     /** Copies the collections. */
     public CompiledTests {

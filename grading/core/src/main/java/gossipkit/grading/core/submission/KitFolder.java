@@ -9,7 +9,7 @@ import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.ListedTests;
+import gossipkit.grading.core.lab.TestListingLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -209,7 +209,7 @@ public record KitFolder(Path root) {
     public Path sourceOf(Class<?> checks) {
         String name = checks.getNestHost().getName().replace('.', '/') + ".java";
         return ActiveCourse.folder()
-                .flatMap(course -> checks.getClassLoader() instanceof ListedTests tests
+                .flatMap(course -> checks.getClassLoader() instanceof TestListingLoader tests
                         ? Optional.of(course.sourceOfTest(
                                 tests.getName(), checks.getNestHost().getSimpleName()))
                         : course.sourceOfChecks(name))

@@ -20,7 +20,7 @@ public final class KnownMutants {
 
     private final KitFolder kit;
     private final Optional<MutantModule> module;
-    private final SourceScans scans = new SourceScans();
+    private final SourceScanCache scans = new SourceScanCache();
 
     /** The mutants on the class path, of the reference in that kit. */
     public KnownMutants(KitFolder kit) {

@@ -24,7 +24,7 @@ public record LoadedSubject(
         Instances instances,
         Bonus<Instances> bonus,
         Budget budget,
-        Optional<Origin> origin)
+        Optional<SubjectOrigin> origin)
         implements AutoCloseable {
 
     /** One whose sources are not known. */
@@ -39,7 +39,7 @@ public record LoadedSubject(
     }
 
     /** Loads what those sources were compiled to. */
-    public static LoadedSubject from(Origin origin) throws Ungradable {
+    public static LoadedSubject from(SubjectOrigin origin) throws Ungradable {
         LoadedSubject loaded = origin.loader().load(origin.compiled());
         return new LoadedSubject(
                 loaded.name,

@@ -15,7 +15,7 @@ public interface SubjectLoader {
     }
 
     /** As {@link #loadLast(SubjectSources)}. A loader may hand the base to {@code early} before it compiles the bonus. */
-    default LoadedSubject loadLast(SubjectSources sources, Consumer<Origin> early) throws Ungradable {
+    default LoadedSubject loadLast(SubjectSources sources, Consumer<SubjectOrigin> early) throws Ungradable {
         return loadLast(sources);
     }
 }

@@ -35,7 +35,7 @@ public final class SubjectPackage {
                 && Stream.concat(
                                 lab.project().outline().types().stream().map(ClassFiles::packageName),
                                 lab.project().tests(false).values().stream()
-                                        .map(text -> Outline.of(text).packageName()))
+                                        .map(text -> SourceOutline.of(text).packageName()))
                         .anyMatch(own -> (packageName + ".").startsWith(own + "."));
     }
 

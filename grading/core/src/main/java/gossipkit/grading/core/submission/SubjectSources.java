@@ -2,8 +2,8 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.FileSelection;
-import gossipkit.grading.core.base.Reachable;
-import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.GraphSearch;
+import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.StarterTodo;
@@ -45,10 +45,10 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
 
     /** The same without the bonus, and without the helpers that only the bonus uses. */
     public SubjectSources base() {
-        return base(new SourceScans());
+        return base(new SourceScanCache());
     }
 
-    SubjectSources base(SourceScans scans) {
+    SubjectSources base(SourceScanCache scans) {
         if (!hasBonus()) {
             return this;
         }
@@ -58,8 +58,8 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         TypeIndex<String> helpers = new TypeIndex<>(lab);
         others.forEach((file, text) -> helpers.add(file, scans.outline(text)));
         Function<String, Collection<String>> uses = file -> helpers.filesUsedBy(files.getOrDefault(file, ""), scans);
-        Set<String> ofBase = Reachable.from(List.of(lab.exercise().file()), uses);
-        Reachable.from(List.of(bonus), uses).stream()
+        Set<String> ofBase = GraphSearch.from(List.of(lab.exercise().file()), uses);
+        GraphSearch.from(List.of(bonus), uses).stream()
                 .filter(file -> !ofBase.contains(file))
                 .forEach(others::remove);
         return new SubjectSources(name, lab, others, selection);
@@ -69,8 +69,8 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
     public String codeHash() {
         SortedMap<String, String> code = new TreeMap<>(files);
         code.keySet().removeIf(file -> file.endsWith("package-info.java"));
-        code.replaceAll((file, text) -> SourceCode.ofJava(text));
-        return SourceCode.hash(code);
+        code.replaceAll((file, text) -> SourceNormalizer.ofJava(text));
+        return SourceNormalizer.hash(code);
     }
 
     /** Adds data files for {@code @CsvFileSource}. They become texts among the files, and so are hashed and sent too. */

@@ -1,7 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.ClassFiles;
-import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +28,7 @@ public final class TypeIndex<F> {
         this.lab = lab;
     }
 
-    public void add(F file, Outline outline) {
+    public void add(F file, SourceOutline outline) {
         Set.copyOf(outline.qualifiedTypes()).forEach(type -> add(file, type));
     }
 
@@ -47,10 +47,10 @@ public final class TypeIndex<F> {
 
     /** The files that declare a type which that source uses. */
     public List<F> filesUsedBy(String source) {
-        return filesUsedBy(source, new SourceScans());
+        return filesUsedBy(source, new SourceScanCache());
     }
 
-    List<F> filesUsedBy(String source, SourceScans scans) {
+    List<F> filesUsedBy(String source, SourceScanCache scans) {
         return usedBy(scans.outline(source).packageName(), scans.references(source)).stream()
                 .flatMap(type -> declaring(type).stream())
                 .toList();
@@ -58,11 +58,11 @@ public final class TypeIndex<F> {
 
     /** The start files, and all files that they use, directly or not. */
     public Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
-        return Reachable.from(start, file -> filesUsedBy(sources.getOrDefault(file, "")));
+        return GraphSearch.from(start, file -> filesUsedBy(sources.getOrDefault(file, "")));
     }
 
     /** The full names of the types in this index that a file in that package needs in order to compile. */
-    public SortedSet<String> usedBy(String ownPackage, References references) {
+    public SortedSet<String> usedBy(String ownPackage, TypeReferences references) {
         Set<String> names = references.simple();
         SortedSet<String> used = new TreeSet<>(references.qualified());
         used.removeIf(name -> !files.containsKey(name));

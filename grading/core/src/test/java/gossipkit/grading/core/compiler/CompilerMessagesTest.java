@@ -127,7 +127,7 @@ class CompilerMessagesTest {
     void theStandInOfEachLabCanBeLoaded() throws Ungradable {
         Subjects subjects = new Subjects();
         for (Lab lab : Labs.all()) {
-            try (LoadedSubject loaded = subjects.load(subjects.compile(StandIn.subject(lab)))) {
+            try (LoadedSubject loaded = subjects.load(subjects.compile(LabClassStub.subject(lab)))) {
                 assertThat(loaded.lab()).isEqualTo(lab);
             }
         }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.tests.purity.Gate;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,9 @@ class OwnTestsCompilerTest {
     }
 
     private List<String> leftOut(SubjectSources sources) throws Ungradable {
-        return compiler.compile(sources).leftOut().stream().map(LeftOut::text).toList();
+        return compiler.compile(sources).leftOut().stream()
+                .map(UngradedCode::text)
+                .toList();
     }
 
     @ParameterizedTest
@@ -167,7 +169,7 @@ class OwnTestsCompilerTest {
                 """));
 
         assertThat(tests.leftOut())
-                .extracting(LeftOut::title)
+                .extracting(UngradedCode::title)
                 .containsExactlyInAnyOrder("ATest.java:2", "ATest.java:3, test ATest.takesOne");
         assertThat(new String(tests.classes().get("gossipkit.exercise.swim.ATest"), StandardCharsets.ISO_8859_1))
                 .contains("innocent", "usesIt", "does not compile: cannot find symbol: variable field");
@@ -183,7 +185,7 @@ class OwnTestsCompilerTest {
                 Swim.sources("own", Map.of("Broken.java", start + broken, "ATest.java", start + "class ATest {}")));
 
         assertThat(tests.classes()).containsKey("gossipkit.exercise.swim.ATest");
-        assertThat(tests.leftOut()).extracting(LeftOut::file).containsOnly("Broken.java");
+        assertThat(tests.leftOut()).extracting(UngradedCode::file).containsOnly("Broken.java");
     }
 
     @Test

@@ -13,7 +13,7 @@ public enum ImitatedSystem {
     public CpuTimeSource cpuTime() {
         return this == WINDOWS
                 ? CpuTimeSource.JDK
-                : SILENT.orElse(process -> Ps.parse(process.pid(), lineOfMacOs(process)));
+                : SILENT.orElse(process -> PsCpuTimeSource.parse(process.pid(), lineOfMacOs(process)));
     }
 
     private static String lineOfMacOs(ProcessHandle process) {

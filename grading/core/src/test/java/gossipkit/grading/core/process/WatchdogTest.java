@@ -183,7 +183,8 @@ class WatchdogTest {
     void aProcessIsNotIdleWhileWholeSecondsMayHideItsWork() throws IOException, InterruptedException {
         Process process = shell("read answer");
         AtomicInteger readings = new AtomicInteger();
-        CpuTimeSource coarse = any -> Ps.parse(1, readings.incrementAndGet() < 8 ? "S 00:00:01" : "S 00:00:02");
+        CpuTimeSource coarse =
+                any -> PsCpuTimeSource.parse(1, readings.incrementAndGet() < 8 ? "S 00:00:01" : "S 00:00:02");
         try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, coarse, System::nanoTime)) {
             watchdog.exchangeBegins();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.compiler.StandIn;
+import gossipkit.grading.core.compiler.LabClassStub;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompilerProcessTest {
 
     private static final SubjectSources CORRECT =
-            StandIn.subject(Labs.of("seal")).named("kim");
+            LabClassStub.subject(Labs.of("seal")).named("kim");
 
     @TempDir
     private Path folder;

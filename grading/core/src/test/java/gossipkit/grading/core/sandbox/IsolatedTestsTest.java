@@ -7,7 +7,7 @@ import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.owntests.Implementation;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.UngatedTests;
 import gossipkit.grading.core.result.Outcome;
@@ -56,7 +56,7 @@ class IsolatedTestsTest {
         String source = Files.readString(TEMPLATE).replace("// HERE", methods);
         return UngatedTests.run(Swim.sources("own", Map.of("ATest.java", source)), bench, isolated).tests().stream()
                 .collect(Collectors.toMap(
-                        OwnTest::name,
+                        OwnTestResult::name,
                         test -> test.fault()
                                 .map(fault -> new TestResult(fault.outcome(), fault.message()))
                                 .orElse(new TestResult(Outcome.PASSED, ""))));

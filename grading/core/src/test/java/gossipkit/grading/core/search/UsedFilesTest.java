@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.entry;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.HandIn;
-import gossipkit.grading.core.submission.References;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.TypeReferences;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,7 @@ class UsedFilesTest {
 
     @Test
     void aRecordInANestedPatternIsUsed() {
-        assertThat(new References("o instanceof Pair(Slot(var n), Key(var k))").simple())
+        assertThat(new TypeReferences("o instanceof Pair(Slot(var n), Key(var k))").simple())
                 .contains("Slot", "Key");
     }
 

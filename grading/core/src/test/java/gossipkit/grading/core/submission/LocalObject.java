@@ -1,6 +1,6 @@
 package gossipkit.grading.core.submission;
 
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -16,7 +16,9 @@ public record LocalObject(Object itself) implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         try {
-            return Footprint.isAskedBy(method) ? Footprint.of(itself, List.of()) : method.invoke(itself, arguments);
+            return HeldObjectCounter.isAskedBy(method)
+                    ? HeldObjectCounter.of(itself, List.of())
+                    : method.invoke(itself, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

@@ -3,11 +3,11 @@ package gossipkit.grading.gradebook.handin;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.PlatformDate;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -51,8 +51,8 @@ final class HandInRecord {
 
     /** Records a hand-in, unless it contradicts an earlier one. So a warning repeats until its cause is gone. */
     Optional<Doubt> add(Learner learner, LocalDateTime time, String hash) {
-        HandIn now = new HandIn(Words.key(learner.key()), graded, time, hash);
-        if (hash.equals(GradedCode.NONE) || all.contains(now)) {
+        HandIn now = new HandIn(NormalizedWords.key(learner.key()), graded, time, hash);
+        if (hash.equals(GradedCodeHasher.NONE) || all.contains(now)) {
             return Optional.empty();
         }
         List<HandIn> own = handInsOf(learner);
@@ -78,7 +78,7 @@ final class HandInRecord {
     }
 
     private List<HandIn> handInsOf(Learner learner) {
-        String key = Words.key(learner.key());
+        String key = NormalizedWords.key(learner.key());
         return all.stream()
                 .filter(one -> one.learner.equals(key) && one.graded.equals(graded))
                 .toList();

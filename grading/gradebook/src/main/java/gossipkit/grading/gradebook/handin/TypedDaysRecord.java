@@ -4,8 +4,8 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class TypedDaysRecord {
      * stays, so each batch repeats the notice until the instructor changes the days or deletes the line.
      */
     Optional<Notice> add(Learner learner, BigDecimal days, String hash) {
-        String key = Words.key(learner.key());
+        String key = NormalizedWords.key(learner.key());
         Entry now = new Entry(graded, days.stripTrailingZeros().toPlainString(), hash);
         Entry first = byLearner.merge(
                 key, now, (old, any) -> old.graded.equals(graded) && old.days.equals(now.days) ? old : now);

@@ -7,15 +7,15 @@ import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
 import gossipkit.grading.gradebook.platform.Learner;
-import gossipkit.grading.gradebook.platform.NamedRows;
 import gossipkit.grading.gradebook.platform.PersonColumns;
-import gossipkit.grading.gradebook.platform.UnknownNames;
+import gossipkit.grading.gradebook.platform.RowLearnerMatcher;
+import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Layout;
-import gossipkit.grading.gradebook.table.Numbers;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.TableLayout;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,12 +80,12 @@ public final class Adjustments {
     public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
 
     /** The columns that {@link #addLateDays} reads. */
-    public static final Layout LATE = Layout.of(WHO, DAYS);
+    public static final TableLayout LATE = TableLayout.of(WHO, DAYS);
 
-    private final Function<Table, NamedRows> names;
+    private final Function<Table, RowLearnerMatcher> names;
     private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
 
-    public Adjustments(Function<Table, NamedRows> names) {
+    public Adjustments(Function<Table, RowLearnerMatcher> names) {
         this.names = names;
     }
 
@@ -94,7 +94,7 @@ public final class Adjustments {
      *
      * @throws UsageError if a part has the name of another column
      */
-    public static Layout layout(CourseTerms course) {
+    public static TableLayout layout(CourseTerms course) {
         List<Column> columns = new ArrayList<>(List.of(MARK, DAYS, UNTIL));
         for (String part : partsByHand(course)) {
             if (isAmong(part, columns)) {
@@ -104,7 +104,7 @@ public final class Adjustments {
             columns.add(Column.number(part));
         }
         String others = columns.stream().map(Column::name).collect(Collectors.joining(", "));
-        return new Layout(
+        return new TableLayout(
                 WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
     }
 
@@ -112,12 +112,12 @@ public final class Adjustments {
     public static Map<String, String> notesIn(Table table, List<String> names) {
         int points = table.indexOf(POINTS);
         int reason = table.indexOf(REASON);
-        Predicate<Row> wasValid =
+        Predicate<InputRow> wasValid =
                 row -> row.cell(points).isEmpty() == row.cell(reason).isEmpty();
         Map<String, String> notes = new LinkedHashMap<>();
         for (Column column : List.of(MARK, DAYS, UNTIL)) {
             int index = table.indexOf(column);
-            List<Row> filled = table.rows().stream()
+            List<InputRow> filled = table.rows().stream()
                     .filter(row -> !row.cell(index).isEmpty())
                     .toList();
             boolean hasOldColumns = points >= 0 && reason >= 0 && index >= 0;
@@ -133,7 +133,7 @@ public final class Adjustments {
     private static boolean isAmong(String header, List<Column> others) {
         return Stream.of(WHO, List.of(POINTS, REASON), others)
                 .flatMap(List::stream)
-                .anyMatch(column -> column.keys().contains(Words.key(header)));
+                .anyMatch(column -> column.keys().contains(NormalizedWords.key(header)));
     }
 
     private static List<String> partsByHand(CourseTerms course) {
@@ -147,11 +147,11 @@ public final class Adjustments {
      *
      * @throws UsageError if a row is wrong
      */
-    public void addLateDays(Table table, UnknownNames unknown) {
-        NamedRows named = names.apply(table);
+    public void addLateDays(Table table, UnknownNamePolicy unknown) {
+        RowLearnerMatcher named = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
-        for (Row row : rows(table, named, List.of(column), unknown)) {
+        for (InputRow row : rows(table, named, List.of(column), unknown)) {
             for (Learner learner : learnersIn(row, named, List.of(column), unknown)) {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
@@ -171,8 +171,8 @@ public final class Adjustments {
      * @param unknown receives warnings about ignored columns and lines
      * @throws UsageError if a row is wrong
      */
-    public void add(Table table, CourseTerms course, List<String> notes, UnknownNames unknown) {
-        NamedRows named = names.apply(table);
+    public void add(Table table, CourseTerms course, List<String> notes, UnknownNamePolicy unknown) {
+        RowLearnerMatcher named = names.apply(table);
         List<Column> others = layout(course).alternatives();
         List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
@@ -180,7 +180,7 @@ public final class Adjustments {
                 .toList();
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
         List<Integer> values = columns.stream().map(table::indexOf).toList();
-        for (Row row : rows(table, named, values, unknown)) {
+        for (InputRow row : rows(table, named, values, unknown)) {
             List<Learner> learners = learnersIn(row, named, values, unknown);
             learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
@@ -203,7 +203,7 @@ public final class Adjustments {
     }
 
     /** Text in an ignored column is the instructor's note, but a number or date was probably meant to count. */
-    private static void noteIgnored(LearnerTerms terms, Row row, List<Integer> ignored, CourseTerms course) {
+    private static void noteIgnored(LearnerTerms terms, InputRow row, List<Integer> ignored, CourseTerms course) {
         for (int column : ignored) {
             if (row.cell(column).matches("[-+\u2212]?\\d.*")) {
                 terms.unused.put(
@@ -239,7 +239,8 @@ public final class Adjustments {
     }
 
     /** Skips a learner who has left. A row without a value is not skipped: it may be a title or wrongly split. */
-    private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, UnknownNames unknown) {
+    private static List<Learner> learnersIn(
+            InputRow row, RowLearnerMatcher named, List<Integer> values, UnknownNamePolicy unknown) {
         boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
         boolean isBlank =
                 row.cells().size() > 1 && values.stream().map(row::cell).allMatch(String::isEmpty);
@@ -247,7 +248,7 @@ public final class Adjustments {
     }
 
     /** A filled cell, with the reason of its row. */
-    private record Cell(Row row, int index, String reason) {
+    private record Cell(InputRow row, int index, String reason) {
 
         UsageError wrong(String cause) {
             return row.wrong(index, cause);
@@ -314,7 +315,7 @@ public final class Adjustments {
         terms.lateReason = cell.reason;
     }
 
-    private static BigDecimal days(Row row, int column) {
+    private static BigDecimal days(InputRow row, int column) {
         BigDecimal days = row.cell(column).equals("-") ? BigDecimal.ZERO : row.number(column);
         if (days.signum() < 0) {
             throw row.wrong(column, "is negative: write how many days late the submission was");
@@ -322,9 +323,10 @@ public final class Adjustments {
         return days;
     }
 
-    private static List<Row> rows(Table table, NamedRows named, List<Integer> values, UnknownNames unknown) {
-        Predicate<String> isValue = cell -> Numbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
-        Predicate<Row> hasValue = row -> values.stream().map(row::cell).anyMatch(isValue);
+    private static List<InputRow> rows(
+            Table table, RowLearnerMatcher named, List<Integer> values, UnknownNamePolicy unknown) {
+        Predicate<String> isValue = cell -> CellNumbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
+        Predicate<InputRow> hasValue = row -> values.stream().map(row::cell).anyMatch(isValue);
         table.titles().stream().filter(hasValue.negate()).forEach(title -> named.checkTitle(title, unknown));
         return table.rows(hasValue.and(named::mentionsSomebody));
     }

@@ -2,9 +2,9 @@ package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
@@ -29,11 +29,11 @@ record AssignmentColumns(Table table, Pattern header) {
 
     /** @throws UsageError if several columns match the name, or a column without points fits better */
     Optional<Integer> find(String assignment) {
-        List<String> words = Words.of(assignment);
-        List<Integer> meant = all(
-                name -> Words.of(name).equals(words) || Words.of(titleOf(name)).equals(words));
+        List<String> words = NormalizedWords.of(assignment);
+        List<Integer> meant = all(name -> NormalizedWords.of(name).equals(words)
+                || NormalizedWords.of(titleOf(name)).equals(words));
         if (meant.isEmpty() && !words.isEmpty()) {
-            meant = all(name -> Collections.indexOfSubList(Words.of(name), words) >= 0);
+            meant = all(name -> Collections.indexOfSubList(NormalizedWords.of(name), words) >= 0);
             meant.forEach(index -> requireNoCloser(words, table.header().get(index)));
         }
         if (meant.size() > 1) {
@@ -44,9 +44,9 @@ record AssignmentColumns(Table table, Pattern header) {
 
     /** Keeps the marks for "Lab 4" out of "Lab 4 bonus". */
     private void requireNoCloser(List<String> wanted, String candidate) {
-        List<String> longer = Words.of(titleOf(candidate));
+        List<String> longer = NormalizedWords.of(titleOf(candidate));
         for (String name : table.header()) {
-            List<String> title = Words.of(SUFFIX.matcher(name).replaceFirst(""));
+            List<String> title = NormalizedWords.of(SUFFIX.matcher(name).replaceFirst(""));
             boolean isCloser = title.size() < longer.size()
                     && Collections.indexOfSubList(title, wanted) >= 0
                     && Collections.indexOfSubList(longer, title) >= 0;
@@ -63,11 +63,12 @@ record AssignmentColumns(Table table, Pattern header) {
      *
      * @throws UsageError if several fit, or the maximum is 0
      */
-    Optional<MarkColumn> withMaximum(String assignment, Platform platform) {
+    Optional<MarkColumn> withMaximum(String assignment, LearningPlatform platform) {
         return find(assignment).map(index -> {
             String name = table.header().get(index);
             String points = header.matcher(name).replaceFirst("${maximum}").replaceAll(",(?=\\d{3}\\b)", "");
-            BigDecimal maximum = MarkColumn.maximumIn(new Row(table.source(), List.of(name), List.of(points), ""), 0);
+            BigDecimal maximum =
+                    MarkColumn.maximumIn(new InputRow(table.source(), List.of(name), List.of(points), ""), 0);
             String key = header.matcher(name).replaceFirst(platform + " ${key}");
             return new MarkColumn(index, name, key, Optional.of(maximum));
         });

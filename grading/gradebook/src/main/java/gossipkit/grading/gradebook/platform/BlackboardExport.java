@@ -30,7 +30,7 @@ record BlackboardExport(Table table) implements RosterFormat {
     @Override
     public MarkColumn column(String assignment) {
         return new AssignmentColumns(table, ASSIGNMENT)
-                .withMaximum(assignment, Platform.BLACKBOARD)
+                .withMaximum(assignment, LearningPlatform.BLACKBOARD)
                 .orElseGet(() -> new PlainRoster(table).column(assignment));
     }
 

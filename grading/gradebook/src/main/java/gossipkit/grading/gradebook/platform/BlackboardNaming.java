@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Parses names in a Blackboard download, such as {@code Lab 4_abyron_attempt_2027-03-01-10-22-01_Gate.java}. */
-final class BlackboardNaming implements Naming {
+final class BlackboardNaming implements DownloadNaming {
 
     private static final String ATTEMPT = "(?s)(?>(?<name>[^_]*_.+?)_attempt_(?<time>\\d{4}(-\\d\\d){5}))";
     private static final Pattern UPLOAD = Pattern.compile(ATTEMPT + "(_(?<file>.+))?");
@@ -29,9 +29,10 @@ final class BlackboardNaming implements Naming {
     /** Titles and logins may both have underscores. The title ends where the names begin to differ, or before. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
-        TreeMap<String, DownloadName> names = new TreeMap<>(Naming.super.read(entries, roster));
+        TreeMap<String, DownloadName> names = new TreeMap<>(DownloadNaming.super.read(entries, roster));
         // In another platform's download, a learner has chosen the part that looks like Blackboard's.
-        Predicate<String> isForeign = entry -> Platform.MOODLE.fits(entry) || Platform.CANVAS.fits(entry);
+        Predicate<String> isForeign =
+                entry -> LearningPlatform.MOODLE.fits(entry) || LearningPlatform.CANVAS.fits(entry);
         if (entries.stream().anyMatch(isForeign.and(entry -> !names.containsKey(entry)))) {
             names.keySet().removeIf(isForeign);
         }
@@ -50,16 +51,16 @@ final class BlackboardNaming implements Naming {
 
     /** Matches the longest suffix of the name that is a login or a team. */
     @Override
-    public Optional<Match> authorOf(DownloadName name, Roster roster) {
+    public Optional<NameMatch> authorOf(DownloadName name, Roster roster) {
         String whole = name.submission();
         return IntStream.range(0, whole.length() - name.learner().length())
                 .filter(index -> whole.charAt(index) == '_')
                 .mapToObj(index -> whole.substring(index + 1))
-                .map(login ->
-                        Match.of(roster.withLogin(login)).orTeam(roster.teams().named(login)))
+                .map(login -> NameMatch.of(roster.withLogin(login))
+                        .orTeam(roster.teams().named(login)))
                 .filter(match -> !match.learners().isEmpty())
                 .findFirst()
-                .or(() -> Optional.of(Match.unclear(List.of(), "fits no username or team: add it to the roster")));
+                .or(() -> Optional.of(NameMatch.unclear(List.of(), "fits no username or team: add it to the roster")));
     }
 
     private static Optional<DownloadName> match(Pattern pattern, String entry, int sharedChars) {
@@ -73,7 +74,8 @@ final class BlackboardNaming implements Naming {
         try {
             Optional<LocalDateTime> time = Optional.of(LocalDateTime.parse(parts.group("time"), TIME));
             DownloadName.Attempt attempt = new DownloadName.Attempt("", time, false);
-            return Optional.of(new DownloadName(Platform.BLACKBOARD, name, login, Optional.empty(), file, attempt));
+            return Optional.of(
+                    new DownloadName(LearningPlatform.BLACKBOARD, name, login, Optional.empty(), file, attempt));
         } catch (DateTimeParseException noSuchTime) {
             return Optional.empty();
         }

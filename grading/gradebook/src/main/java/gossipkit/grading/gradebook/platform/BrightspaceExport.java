@@ -25,7 +25,7 @@ record BrightspaceExport(Table table) implements RosterFormat {
     @Override
     public MarkColumn column(String assignment) {
         return new AssignmentColumns(table, ASSIGNMENT)
-                .withMaximum(assignment, Platform.BRIGHTSPACE)
+                .withMaximum(assignment, LearningPlatform.BRIGHTSPACE)
                 .orElseGet(() ->
                         new PlainRoster(table).column(assignment.replaceFirst("( Points Grade)?$", " Points Grade")));
     }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses names in a Brightspace download: {@code 4711-880 - Ada Byron - Mar 1, 2027 1022 AM}, perhaps with a file. */
-final class BrightspaceNaming implements Naming {
+final class BrightspaceNaming implements DownloadNaming {
 
     private static final Pattern ATTEMPT =
             Pattern.compile("(?s)(?<id>\\d+)-\\d+ - (?<name>.+?) ?- (?<time>[^-]+\\d{4} \\d[^-]+)( - (?<file>.+))?");
@@ -21,11 +21,12 @@ final class BrightspaceNaming implements Naming {
     public Optional<DownloadName> read(String entry) {
         Matcher parts = ATTEMPT.matcher(entry);
         Optional<LocalDateTime> time = parts.matches() ? PlatformDate.in(parts.group("time")) : Optional.empty();
-        return time.map(any -> DownloadName.of(Platform.BRIGHTSPACE, parts, new DownloadName.Attempt("", time, false)));
+        return time.map(
+                any -> DownloadName.of(LearningPlatform.BRIGHTSPACE, parts, new DownloadName.Attempt("", time, false)));
     }
 
     @Override
-    public Optional<Match> authorOf(DownloadName entry, Roster roster) {
+    public Optional<NameMatch> authorOf(DownloadName entry, Roster roster) {
         String whole = entry.learner();
         if (!roster.withDownloadName(whole).isEmpty()
                 || !roster.teams().named(whole).isEmpty()) {
@@ -38,14 +39,14 @@ final class BrightspaceNaming implements Naming {
                 .findFirst();
     }
 
-    private static Optional<Match> authorOf(String name, String login, Roster roster) {
+    private static Optional<NameMatch> authorOf(String name, String login, Roster roster) {
         List<Learner> named = roster.withDownloadName(name);
         List<Learner> agreeing = roster.withLogin(login).stream()
                 .filter(owner -> named.isEmpty() ? owner.answersTo(name) : named.contains(owner))
                 .toList();
         // A roster without numeric ids cannot contradict a number. An unknown word may be part of another name.
         boolean onlyName = login.matches("\\d+") && roster.learners().stream().noneMatch(Learner::hasNumber);
-        return Optional.of(Match.of(onlyName ? named : agreeing)).filter(Match::isSure);
+        return Optional.of(NameMatch.of(onlyName ? named : agreeing)).filter(NameMatch::isSure);
     }
 
     @Override

@@ -2,7 +2,7 @@ package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ public record CanvasExport(Table table) implements RosterFormat {
     public MarkColumn column(String assignment) {
         AssignmentColumns columns = new AssignmentColumns(table, ASSIGNMENT);
         int index = columns.find(assignment).orElseThrow(() -> columns.unclear(assignment, List.of()));
-        Row possible = pointsPossible()
+        InputRow possible = pointsPossible()
                 .orElseThrow(() -> new UsageError(table.source()
                         + " has no row Points Possible, so the maximum is unknown: export the gradebook again"));
         String name = table.header().get(index);

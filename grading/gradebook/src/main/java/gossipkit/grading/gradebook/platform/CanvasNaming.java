@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses Canvas's names: {@code byronada_LATE_4711_99001_Gate-1.java}, {@code LATE_anon_Xy7Qp_99001_Gate.java}. */
-final class CanvasNaming implements Naming {
+final class CanvasNaming implements DownloadNaming {
 
     private static final String HIDDEN = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
     private static final String ID = "(?<late>_LATE|_late)?_(?<id>\\d+)";
@@ -30,7 +30,7 @@ final class CanvasNaming implements Naming {
 
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
-        return CanvasFolder.of(entries, roster);
+        return CanvasDownloadDetector.of(entries, roster);
     }
 
     @Override
@@ -39,11 +39,11 @@ final class CanvasNaming implements Naming {
     }
 
     @Override
-    public Optional<Match> authorOf(DownloadName name, Roster roster) {
+    public Optional<NameMatch> authorOf(DownloadName name, Roster roster) {
         if (name.id().isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(Match.unclear(
+        return Optional.of(NameMatch.unclear(
                 List.of(),
                 "is anonymous, and Canvas's export does not say whose it is: download the submissions again"
                         + " when Canvas shows the names"));
@@ -59,13 +59,14 @@ final class CanvasNaming implements Naming {
         if (hidden.matches()) {
             String name = hidden.group("name");
             Optional<String> file = Optional.of(hidden.group("file"));
-            return List.of(new DownloadName(Platform.CANVAS, name, name, Optional.empty(), file, attempt(hidden)));
+            return List.of(
+                    new DownloadName(LearningPlatform.CANVAS, name, name, Optional.empty(), file, attempt(hidden)));
         }
         int moodle = entry.indexOf(MoodleNaming.MARK);
         return Stream.of(named)
                 .map(pattern -> pattern.matcher(entry))
                 .filter(parts -> parts.matches() && (moodle < 0 || moodle >= parts.start("file")))
-                .map(parts -> DownloadName.of(Platform.CANVAS, parts, attempt(parts)))
+                .map(parts -> DownloadName.of(LearningPlatform.CANVAS, parts, attempt(parts)))
                 .distinct()
                 .toList();
     }

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
  * @param file what the learner called the file; empty for a folder with all files
  */
 public record DownloadName(
-        Platform platform,
+        LearningPlatform platform,
         String submission,
         String learner,
         Optional<String> id,
@@ -32,7 +32,7 @@ public record DownloadName(
     }
 
     /** From a match with the groups {@code name}, {@code id} and {@code file}. */
-    static DownloadName of(Platform platform, Matcher parts, Attempt attempt) {
+    static DownloadName of(LearningPlatform platform, Matcher parts, Attempt attempt) {
         String learner = parts.group("name");
         Optional<String> id = Optional.ofNullable(parts.group("id"));
         String submission = learner + id.map("_"::concat).orElse("");

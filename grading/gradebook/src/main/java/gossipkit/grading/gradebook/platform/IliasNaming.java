@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses folder names in an ILIAS download, such as {@code Byron_Ada_abyron_4711}. The number is internal to ILIAS. */
-final class IliasNaming implements Naming {
+final class IliasNaming implements DownloadNaming {
 
     private static final Pattern FOLDER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
     private static final Pattern LATE = Pattern.compile("(?i)^(Late.Submission|Versp.{1,2}tete.Abgabe).-.(?=.)");
@@ -17,7 +17,7 @@ final class IliasNaming implements Naming {
         return Optional.of(FOLDER.matcher(entry))
                 .filter(Matcher::matches)
                 .map(parts -> new DownloadName(
-                        Platform.ILIAS,
+                        LearningPlatform.ILIAS,
                         entry,
                         parts.group("name"),
                         Optional.empty(),
@@ -28,7 +28,7 @@ final class IliasNaming implements Naming {
     /** People type such names too, but with a year or student number. So most numbers must be distinct and unknown. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
-        Map<String, DownloadName> names = Naming.super.read(entries, roster);
+        Map<String, DownloadName> names = DownloadNaming.super.read(entries, roster);
         long internal = names.keySet().stream()
                 .map(entry -> entry.substring(entry.lastIndexOf('_') + 1))
                 .filter(number ->
@@ -43,7 +43,12 @@ final class IliasNaming implements Naming {
         String given = LATE.matcher(file).replaceFirst("");
         DownloadName.Attempt attempt = new DownloadName.Attempt("", Optional.empty(), !given.equals(file));
         return Optional.of(new DownloadName(
-                Platform.ILIAS, folder.submission(), folder.learner(), folder.id(), Optional.of(given), attempt));
+                LearningPlatform.ILIAS,
+                folder.submission(),
+                folder.learner(),
+                folder.id(),
+                Optional.of(given),
+                attempt));
     }
 
     @Override

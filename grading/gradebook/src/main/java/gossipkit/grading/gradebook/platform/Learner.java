@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +51,7 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
 
     /** The words of the name; none if the roster has no name. */
     List<String> nameWords() {
-        return named ? Words.of(name) : List.of();
+        return named ? NormalizedWords.of(name) : List.of();
     }
 
     /** The other ids, and what stands before the @ of each e-mail address. */
@@ -66,17 +66,17 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
      * a missing middle name or letters that an encoding has lost make no difference.
      */
     public boolean answersTo(String written) {
-        String key = Words.key(written);
+        String key = NormalizedWords.key(written);
         if (!named) {
-            return idsAndLogins().map(Words::key).anyMatch(key::equals);
+            return idsAndLogins().map(NormalizedWords::key).anyMatch(key::equals);
         }
         String ascii = asciiKey(written);
         return nameOrders().stream()
-                        .anyMatch(order -> Words.key(order).equals(key)
+                        .anyMatch(order -> NormalizedWords.key(order).equals(key)
                                 || (ascii.length() >= ASCII_LETTERS_MIN || written.contains(UNDECODED))
                                         && asciiKey(order).equals(ascii))
-                || isPartOf(nameWords(), Words.of(written))
-                || isPartOf(Words.of(written), nameWords())
+                || isPartOf(nameWords(), NormalizedWords.of(written))
+                || isPartOf(NormalizedWords.of(written), nameWords())
                 // Moodle before 4.1 gives each member of a team a copy, named TEAM-MEMBER.
                 || written.endsWith("-" + name);
     }
@@ -87,7 +87,7 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
 
     /** The key of what is left of a name if all letters beyond ASCII are lost. */
     static String asciiKey(String text) {
-        return Words.key(NOT_ASCII
+        return NormalizedWords.key(NOT_ASCII
                 .matcher(Normalizer.normalize(text, Normalizer.Form.NFC))
                 .replaceAll(""));
     }

@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.table.Numbers;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.CellNumbers;
+import gossipkit.grading.gradebook.table.InputRow;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record MarkColumn(
         this(index, name, key, maximum, DECIMALS_MIN, Optional.empty());
     }
 
-    static BigDecimal maximumIn(Row row, int column) {
+    static BigDecimal maximumIn(InputRow row, int column) {
         if (row.cell(column).isEmpty() || row.number(column).signum() <= 0) {
             throw row.wrong(
                     column,
@@ -42,8 +42,8 @@ public record MarkColumn(
 
     /** Whether a cell of the roster equals a mark that the kit wrote, allowing for the platform's rounding. */
     public boolean shows(String cell, String written) {
-        Optional<BigDecimal> shown = Numbers.parse(cell);
-        Optional<BigDecimal> exact = Numbers.parse(written);
+        Optional<BigDecimal> shown = CellNumbers.parse(cell);
+        Optional<BigDecimal> exact = CellNumbers.parse(written);
         if (scale.isPresent() || shown.isEmpty() || exact.isEmpty()) {
             return cell.equals(written);
         }

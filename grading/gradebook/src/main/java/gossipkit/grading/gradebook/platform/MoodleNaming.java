@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Parses names in a Moodle download: {@code Ada Byron_4711_assignsubmission_file}, perhaps followed by a file. */
-public final class MoodleNaming implements Naming {
+public final class MoodleNaming implements DownloadNaming {
 
     static final String MARK = "_assignsubmission_";
 
@@ -26,7 +26,7 @@ public final class MoodleNaming implements Naming {
                     "Grupo predeterminado",
                     "Grupo por defecto",
                     "Miembro de más de un grupo")
-            .map(Words::key)
+            .map(NormalizedWords::key)
             .toList();
 
     private static final String AUTHOR = "(?s)(?<name>.+?)(?:_(?<id>\\d+))?" + MARK;
@@ -47,7 +47,7 @@ public final class MoodleNaming implements Naming {
     private static Optional<DownloadName> match(Pattern pattern, String entry) {
         return Optional.of(pattern.matcher(entry))
                 .filter(Matcher::matches)
-                .map(parts -> DownloadName.of(Platform.MOODLE, parts, DownloadName.Attempt.UNKNOWN));
+                .map(parts -> DownloadName.of(LearningPlatform.MOODLE, parts, DownloadName.Attempt.UNKNOWN));
     }
 
     /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */

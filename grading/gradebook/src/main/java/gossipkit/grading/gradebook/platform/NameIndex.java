@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ final class NameIndex<T> {
     }
 
     void add(String name, T value) {
-        for (String key : List.of(Words.key(name), keyWithGaps(name))) {
+        for (String key : List.of(NormalizedWords.key(name), keyWithGaps(name))) {
             if (!key.isEmpty()) {
                 byKey.computeIfAbsent(key, first -> new LinkedHashSet<>()).add(value);
             }
@@ -47,7 +47,7 @@ final class NameIndex<T> {
 
     private String keyWithGaps(String name) {
         return gap.splitAsStream(name)
-                .map(Words::key)
+                .map(NormalizedWords::key)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
     }

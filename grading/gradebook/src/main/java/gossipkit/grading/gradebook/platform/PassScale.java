@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.gradebook.table.Row;
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.InputRow;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -14,7 +14,7 @@ public record PassScale(String failed, String passed) {
             "not?|non|nein|nicht|pas|fail(ed)?|incomplete|unsatisfactory|durchgefallen|echec|echoue|suspenso|reprobado");
 
     /** @throws UsageError if the scale in that cell does not have two items */
-    static PassScale of(Row row, int column) {
+    static PassScale of(InputRow row, int column) {
         List<String> items =
                 BETWEEN_ITEMS.splitAsStream(row.cell(column)).map(String::strip).toList();
         if (items.size() != 2) {
@@ -29,7 +29,7 @@ public record PassScale(String failed, String passed) {
     }
 
     private static boolean isNegative(String item) {
-        return Words.of(item).stream().anyMatch(NEGATIVE.asMatchPredicate());
+        return NormalizedWords.of(item).stream().anyMatch(NEGATIVE.asMatchPredicate());
     }
 
     public boolean has(String item) {

@@ -1,9 +1,9 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -95,7 +95,7 @@ public final class PersonColumns {
     }
 
     /** The person's full name; empty if the row has no name. */
-    String name(Row row) {
+    String name(InputRow row) {
         String whole = id(row, name);
         String first = row.cell(firstName);
         String last = row.cell(lastName);
@@ -103,12 +103,13 @@ public final class PersonColumns {
             return (first + " " + last).strip();
         }
         // Beside "Vorname", "Name" is the family name. Beside "Apellidos", "Nombre" is the given name.
-        boolean isPart = (firstName < 0 || lastName < 0) && !Words.of(whole).containsAll(Words.of(first + last));
+        boolean isPart = (firstName < 0 || lastName < 0)
+                && !NormalizedWords.of(whole).containsAll(NormalizedWords.of(first + last));
         return isPart ? (first + " " + whole + " " + last).strip() : whole;
     }
 
     /** The column in which the name of that row begins; -1 if the table has none. */
-    int nameColumn(Row row) {
+    int nameColumn(InputRow row) {
         List<Integer> present = Stream.of(name, firstName, lastName)
                 .filter(column -> column >= 0)
                 .toList();
@@ -133,7 +134,7 @@ public final class PersonColumns {
         return platformIds.contains(column);
     }
 
-    static String id(Row row, int column) {
+    static String id(InputRow row, int column) {
         return NEEDLESS_DECIMAL.matcher(row.cell(column)).replaceFirst("$1");
     }
 }

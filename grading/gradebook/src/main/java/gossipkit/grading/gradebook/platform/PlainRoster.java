@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,7 +12,7 @@ public record PlainRoster(Table table) implements RosterFormat {
 
     @Override
     public MarkColumn column(String assignment) {
-        String key = Words.key(assignment);
+        String key = NormalizedWords.key(assignment);
         int index = key.isEmpty() ? -1 : table.indexOf(Column.text(assignment));
         if (index < 0) {
             return new MarkColumn(table.width(), assignment, key, Optional.empty());

@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.Month;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Parses the local times that learning platforms write, such as {@code Monday, 1 March 2027, 9:05 PM}. */
 public final class PlatformDate {
 
-    /** Matches the {@link Words} of a time. American English has the month before the day. */
+    /** Matches the {@link NormalizedWords} of a time. American English has the month before the day. */
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<day>\\d\\d?) (?:de )?(?<month>\\p{L}+)(?: de)?|(?<usMonth>\\p{L}+) (?<usDay>\\d\\d?))"
                     + " (?<year>\\d{4}) (?<hour>\\d\\d?) ?(?<minute>\\d\\d)(?: \\d\\d)?(?: (?<half>[ap]) ?m\\b)?");
@@ -29,7 +29,8 @@ public final class PlatformDate {
     static {
         for (String language : List.of("en", "de", "fr", "es")) {
             for (Month month : Month.values()) {
-                String name = Words.key(month.getDisplayName(TextStyle.FULL, Locale.forLanguageTag(language)));
+                String name =
+                        NormalizedWords.key(month.getDisplayName(TextStyle.FULL, Locale.forLanguageTag(language)));
                 for (int length = SHORT_MONTH_CHARS; length <= name.length(); length++) {
                     MONTHS.merge(
                             name.substring(0, length), month.getValue(), (one, other) -> one.equals(other) ? one : 0);
@@ -47,12 +48,12 @@ public final class PlatformDate {
 
     /** The number of the month with that name or abbreviation; 0 if there is none. */
     public static int monthOf(String name) {
-        return MONTHS.getOrDefault(Words.key(name), 0);
+        return MONTHS.getOrDefault(NormalizedWords.key(name), 0);
     }
 
     /** The first time in that text; empty if it has none. */
     public static Optional<LocalDateTime> in(String text) {
-        Matcher time = TIME.matcher(String.join(" ", Words.of(text)));
+        Matcher time = TIME.matcher(String.join(" ", NormalizedWords.of(text)));
         if (!time.find()) {
             return Optional.empty();
         }

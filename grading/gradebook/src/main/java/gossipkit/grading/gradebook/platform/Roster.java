@@ -3,9 +3,9 @@ package gossipkit.grading.gradebook.platform;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.table.Layout;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.TableLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Roster {
 
     /** What {@link #of(Table)} reads. */
-    public static final Layout LAYOUT = new Layout(
+    public static final TableLayout LAYOUT = new TableLayout(
             PersonColumns.ALL,
             List.of(),
             List.of(),
@@ -33,7 +33,7 @@ public final class Roster {
                     + " English");
 
     /** What {@link #addTeams} reads. */
-    public static final Layout TEAMS = Layout.of(PersonColumns.ALL, PersonColumns.GROUP);
+    public static final TableLayout TEAMS = TableLayout.of(PersonColumns.ALL, PersonColumns.GROUP);
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern LEADING_ZEROS = Pattern.compile("^0+(?=\\d)");
@@ -55,7 +55,7 @@ public final class Roster {
 
     /** @throws UsageError if the table names nobody */
     public static Roster of(Table table) {
-        RosterFormat format = Platform.formatOf(table);
+        RosterFormat format = LearningPlatform.formatOf(table);
         PersonColumns columns = new PersonColumns(table);
         List<Learner> learners = IntStream.range(0, table.rows().size())
                 .boxed()
@@ -77,7 +77,7 @@ public final class Roster {
         List<Learner> learners = new ArrayList<>();
         for (Submission submission : submissions) {
             String id = submission.learnerId().orElse("");
-            List<String> ids = id.isEmpty() ? List.of(TypedNames.withoutEnding(submission.name())) : List.of();
+            List<String> ids = id.isEmpty() ? List.of(TypedNameMatcher.withoutEnding(submission.name())) : List.of();
             learners.add(new Learner(DownloadName.learnerOf(submission), true, id, ids, learners.size()));
         }
         return new Roster(Optional.empty(), learners);
@@ -108,12 +108,12 @@ public final class Roster {
      *
      * @throws UsageError if a row does not name one learner
      */
-    public void addTeams(Table table, UnknownNames unknown) {
-        NamedRows names = new NamedRows(this, table, name -> Optional.empty());
+    public void addTeams(Table table, UnknownNamePolicy unknown) {
+        RowLearnerMatcher names = new RowLearnerMatcher(this, table, name -> Optional.empty());
         int group = table.indexOf(PersonColumns.GROUP);
         table.titles().forEach(title -> names.checkTitle(title, unknown));
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
-        List<Row> rows = table.rows().stream()
+        List<InputRow> rows = table.rows().stream()
                 .filter(row -> row.cell(group).isEmpty() || !names.skipsStranger(row, unknown))
                 .toList();
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
@@ -130,7 +130,7 @@ public final class Roster {
         }
     }
 
-    private void join(Learner learner, Row row, int groupColumn) {
+    private void join(Learner learner, InputRow row, int groupColumn) {
         teams.add(learner, PersonColumns.id(row, groupColumn), row.header().get(groupColumn));
     }
 

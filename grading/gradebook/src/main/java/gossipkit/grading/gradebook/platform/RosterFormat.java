@@ -2,7 +2,7 @@ package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How the gradebook file of a {@link Platform} is read and written. The defaults suit a file with only names and marks. */
+/** How the gradebook file of a {@link LearningPlatform} is read and written. The defaults suit a file with only names and marks. */
 public interface RosterFormat {
 
     /** Begins the row that says what each assignment is worth. */
@@ -114,20 +114,20 @@ public interface RosterFormat {
         return !table().indexesOf(column).isEmpty();
     }
 
-    default Row rowOf(Learner learner) {
+    default InputRow rowOf(Learner learner) {
         return table().rows().get(learner.row());
     }
 
-    default Optional<Row> pointsPossible() {
+    default Optional<InputRow> pointsPossible() {
         return table().rows().stream().filter(RosterFormat::isPointsPossible).findFirst();
     }
 
-    private static boolean isPointsPossible(Row row) {
+    private static boolean isPointsPossible(InputRow row) {
         return row.cells().stream().anyMatch(POINTS_POSSIBLE.asMatchPredicate());
     }
 
     /** Who stands in that row; nobody in those that describe the assignments. */
-    default Optional<Learner> learner(PersonColumns columns, Row row, int number) {
+    default Optional<Learner> learner(PersonColumns columns, InputRow row, int number) {
         String id = !hasPlatformIds()
                 ? ""
                 : PersonColumns.id(row, columns.platformIdColumn()).replaceAll("\\D", "");

@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
@@ -44,11 +44,11 @@ public record SubmissionStatus(State state, Optional<String> lateness) {
         private final List<String> keys;
 
         State(String... beginnings) {
-            keys = Stream.of(beginnings).map(Words::key).toList();
+            keys = Stream.of(beginnings).map(NormalizedWords::key).toList();
         }
 
         private static State of(String cell) {
-            String key = Words.key(cell);
+            String key = NormalizedWords.key(cell);
             return Stream.of(values())
                     .filter(state -> state.keys.stream().anyMatch(key::startsWith))
                     .findFirst()
@@ -74,7 +74,8 @@ public record SubmissionStatus(State state, Optional<String> lateness) {
         }
         return Optional.of(AMOUNT.matcher(lateness.orElse(""))
                 .results()
-                .map(amount -> unit(Words.key(amount.group(2))).multipliedBy(Integer.parseInt(amount.group(1))))
+                .map(amount ->
+                        unit(NormalizedWords.key(amount.group(2))).multipliedBy(Integer.parseInt(amount.group(1))))
                 .reduce(Duration.ZERO, Duration::plus));
     }
 

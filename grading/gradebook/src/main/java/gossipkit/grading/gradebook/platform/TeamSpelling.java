@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.NearestNames;
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
 record TeamSpelling(String letters, List<String> labels) {
 
     static TeamSpelling of(String name) {
-        List<String> words = Words.of(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu}\\b)", " ")).stream()
+        List<String> words = NormalizedWords.of(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu}\\b)", " ")).stream()
                 .filter(word -> !PersonColumns.GROUP.keys().contains(word))
                 .map(word -> Roster.withoutZeros(word).orElse(word))
                 .toList();

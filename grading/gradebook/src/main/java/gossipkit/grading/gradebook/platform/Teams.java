@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.platform;
 
-import gossipkit.grading.gradebook.table.Words;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 public final class Teams {
 
     /** Names that mean "no team". Learners with such a name do not form a team. */
-    private static final Set<String> NO_TEAM =
-            Stream.of("", "none", "n/a", "no group", "no team").map(Words::key).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> NO_TEAM = Stream.of("", "none", "n/a", "no group", "no team")
+            .map(NormalizedWords::key)
+            .collect(Collectors.toUnmodifiableSet());
 
     /** What Debian's unzip makes of a letter beyond ASCII in a download. */
     private static final Pattern GARBLED = Pattern.compile("\ufffd|\\+[-+]");
@@ -50,11 +51,11 @@ public final class Teams {
 
     /** Lets the lab's name stand beside a team's in the name of a submission. */
     public void addLab(String lab) {
-        labWords.addAll(Words.of(lab));
+        labWords.addAll(NormalizedWords.of(lab));
     }
 
     boolean isOfLab(String part) {
-        return labWords.containsAll(Words.of(part));
+        return labWords.containsAll(NormalizedWords.of(part));
     }
 
     /** The other teams whose names may be other spellings of that team's name. */
@@ -65,7 +66,7 @@ public final class Teams {
     }
 
     static boolean isNoTeam(String name) {
-        return NO_TEAM.contains(Words.key(name)) || MoodleNaming.NO_TEAM.contains(Words.key(name));
+        return NO_TEAM.contains(NormalizedWords.key(name)) || MoodleNaming.NO_TEAM.contains(NormalizedWords.key(name));
     }
 
     public List<Team> named(String name) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * A column that the kit looks for in a table, such as a roster, with all headers that may name it.
  *
  * @param name the column's name in messages
- * @param keys the {@link Words#key keys} of all headers that mean it, the preferred one first
+ * @param keys the {@link NormalizedWords#key keys} of all headers that mean it, the preferred one first
  */
 public record Column(String name, Kind kind, List<String> keys) {
 
@@ -33,6 +33,6 @@ public record Column(String name, Kind kind, List<String> keys) {
 
     private static Column of(Kind kind, String name, String... otherNames) {
         Stream<String> names = Stream.concat(Stream.of(name), Stream.of(otherNames));
-        return new Column(name, kind, names.map(Words::key).distinct().toList());
+        return new Column(name, kind, names.map(NormalizedWords::key).distinct().toList());
     }
 }

@@ -21,14 +21,14 @@ public final class Table {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[-+\u2212]?\\d+");
     private static final Pattern DIGITS = Pattern.compile("\\d+");
 
-    private final Header header;
-    private final Layout layout;
+    private final TableHeader header;
+    private final TableLayout layout;
     private final List<String> keys;
     private final List<Integer> numberColumns;
     private final List<Integer> sentenceColumns;
-    private final List<Row> rows;
+    private final List<InputRow> rows;
 
-    private Table(Header header, Layout layout) {
+    private Table(TableHeader header, TableLayout layout) {
         this.header = header;
         this.layout = layout;
         this.keys = header.keys();
@@ -50,8 +50,8 @@ public final class Table {
      * @param warnings is told if the encoding had to be guessed, or the table has no rows
      * @throws UsageError if the file cannot be read, passes a limit, or does not have that layout
      */
-    public static Table read(Path file, Layout layout, Consumer<String> warnings) {
-        Table table = new Table(Header.find(TableFile.grids(file, warnings), layout), layout);
+    public static Table read(Path file, TableLayout layout, Consumer<String> warnings) {
+        Table table = new Table(TableHeader.find(TableFile.grids(file, warnings), layout), layout);
         if (table.rows.isEmpty() && !layout.values().isEmpty()) {
             warnings.accept(table.source() + " has no rows, so it changes nothing");
         }
@@ -66,7 +66,7 @@ public final class Table {
     public static List<List<String>> cellsOf(Path file, String... names) {
         List<Column> columns = Stream.of(names).map(Column::text).toList();
         Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
-        Table table = read(file, Layout.of(List.of(columns.get(0)), values), warning -> {});
+        Table table = read(file, TableLayout.of(List.of(columns.get(0)), values), warning -> {});
         List<Integer> indexes = columns.stream().map(table::indexOf).toList();
         return table.rows.stream()
                 .map(row -> indexes.stream().map(row::cell).toList())
@@ -82,13 +82,13 @@ public final class Table {
         return header.names();
     }
 
-    public List<Row> rows() {
+    public List<InputRow> rows() {
         return rows;
     }
 
     /** The rows below the header, preceded by any data lines above it. Sorting a file can move its header down. */
-    public List<Row> rows(Predicate<Row> isData) {
-        Stream<Row> above = header.grid().lines().stream()
+    public List<InputRow> rows(Predicate<InputRow> isData) {
+        Stream<InputRow> above = header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))
                 .filter(line -> isData.test(rowOf(line, line.cells())))
                 .map(this::row);
@@ -96,7 +96,7 @@ public final class Table {
     }
 
     /** The lines above the header. */
-    public List<Row> titles() {
+    public List<InputRow> titles() {
         return header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))
                 .map(line -> rowOf(line, line.cells()))
@@ -151,7 +151,7 @@ public final class Table {
 
     /** The cells of the header, and then those of each row. */
     public Stream<List<String>> lines() {
-        return Stream.concat(Stream.of(header()), rows().stream().map(Row::cells));
+        return Stream.concat(Stream.of(header()), rows().stream().map(InputRow::cells));
     }
 
     /** The number of columns, up to the last one that is not empty. */
@@ -170,8 +170,8 @@ public final class Table {
                 .toList();
     }
 
-    private Row row(Grid.Line line) {
-        Row row = rowOf(line, line.cells());
+    private InputRow row(CellGrid.Line line) {
+        InputRow row = rowOf(line, line.cells());
         if (header.grid().separator().isEmpty()) {
             return row;
         }
@@ -197,15 +197,15 @@ public final class Table {
         return rowOf(line, cells);
     }
 
-    private Row rowOf(Grid.Line line, List<String> cells) {
+    private InputRow rowOf(CellGrid.Line line, List<String> cells) {
         boolean mayBeHeader =
                 header.index() < 0 && line == header.grid().lines().get(0);
         String advice = mayBeHeader ? ". If this line is a title or a header: " + layout.advice() : "";
-        return new Row(header.grid().place(line.number()), header(), cells, advice);
+        return new InputRow(header.grid().place(line.number()), header(), cells, advice);
     }
 
     /** Between commas, 2,5 falls into two cells, and would be read as 2. */
-    private void requireNoDecimalComma(Row row, int column) {
+    private void requireNoDecimalComma(InputRow row, int column) {
         int next = column + 1;
         boolean nextIsUnexpected = row.cells().size() > keys.size()
                 || sentenceColumns.contains(next)

@@ -14,7 +14,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/** Splits a file into one {@link Grid} per possible separator or sheet. The file's content decides its format. */
+/** Splits a file into one {@link CellGrid} per possible separator or sheet. The file's content decides its format. */
 final class TableFile {
 
     static final String HOW_TO_SAVE = "save it as \"CSV UTF-8\" or as .xlsx";
@@ -33,7 +33,7 @@ final class TableFile {
      * @return at least one grid
      * @throws UsageError if the file cannot be read, or is no table
      */
-    static List<Grid> grids(Path file, Consumer<String> warnings) {
+    static List<CellGrid> grids(Path file, Consumer<String> warnings) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         byte[] bytes = TextFile.bytes(
                 file, BYTES_MAX, "is larger than 20 MB, which is the limit: keep only the rows of this cohort");
@@ -44,7 +44,7 @@ final class TableFile {
         if (start.equals(OLD_OR_ENCRYPTED_WORKBOOK)) {
             throw new UsageError(name + " is an .xls workbook, or has a password: " + HOW_TO_SAVE + ", without one");
         }
-        String text = Encoding.decode(name, bytes, warnings);
+        String text = TableDecoder.decode(name, bytes, warnings);
         // Excel takes such a first line as the name of the separator. The line itself stays, to keep the line numbers.
         String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
         // The first separator is always tried, so that a table of one column gets a grid.
@@ -54,14 +54,14 @@ final class TableFile {
                 .toList();
     }
 
-    private static Grid split(String name, String text, char separator) {
+    private static CellGrid split(String name, String text, char separator) {
         CSVFormat format = CSVFormat.DEFAULT
                 .builder()
                 .setDelimiter(separator)
                 .setIgnoreSurroundingSpaces(true)
                 .setIgnoreEmptyLines(false)
                 .get();
-        Grid grid = new Grid(name, Optional.of(separator));
+        CellGrid grid = new CellGrid(name, Optional.of(separator));
         long line = 1;
         try (CSVParser parser = CSVParser.parse(text, format)) {
             for (CSVRecord cells : parser) {

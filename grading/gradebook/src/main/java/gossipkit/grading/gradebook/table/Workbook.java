@@ -56,7 +56,7 @@ final class Workbook {
      * @return the sheets that are not empty, or else one empty grid
      * @throws UsageError if it is no such workbook, or passes a limit
      */
-    static List<Grid> sheets(String file, byte[] bytes) {
+    static List<CellGrid> sheets(String file, byte[] bytes) {
         try {
             Workbook workbook = new Workbook(file);
             workbook.requireSmall(bytes);
@@ -92,8 +92,8 @@ final class Workbook {
         }
     }
 
-    private List<Grid> read(byte[] bytes) throws IOException {
-        List<Grid> grids = new ArrayList<>();
+    private List<CellGrid> read(byte[] bytes) throws IOException {
+        List<CellGrid> grids = new ArrayList<>();
         try (ReadableWorkbook book =
                 new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(true, true))) {
             for (Sheet sheet : book.getSheets().toList()) {
@@ -105,14 +105,14 @@ final class Workbook {
         if (grids.isEmpty()) {
             throw new IOException("a workbook has at least one visible sheet");
         }
-        List<Grid> filled =
+        List<CellGrid> filled =
                 grids.stream().filter(grid -> !grid.lines().isEmpty()).toList();
         return filled.isEmpty() ? grids.subList(0, 1) : filled;
     }
 
-    private Grid read(Sheet sheet) throws IOException {
+    private CellGrid read(Sheet sheet) throws IOException {
         String name = Harmless.part(sheet.getName(), SHEET_NAME_CHARS_MAX);
-        Grid grid = new Grid(file + ", sheet \"" + name + "\"", Optional.empty());
+        CellGrid grid = new CellGrid(file + ", sheet \"" + name + "\"", Optional.empty());
         try (Stream<org.dhatim.fastexcel.reader.Row> rows = sheet.openStream()) {
             Iterator<org.dhatim.fastexcel.reader.Row> each = rows.iterator();
             boolean more = true;

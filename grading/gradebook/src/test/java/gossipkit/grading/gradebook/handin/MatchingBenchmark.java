@@ -51,8 +51,8 @@ class MatchingBenchmark {
         for (int round = 0; round < 3; round++) {
             long start = System.nanoTime();
             Roster roster = Roster.of(table);
-            Download found = Download.in(in, Optional.of(roster));
-            Attribution attribution = new Attribution(roster, found.submissions(), found);
+            SubmissionDownload found = SubmissionDownload.in(in, Optional.of(roster));
+            SubmissionAuthors attribution = new SubmissionAuthors(roster, found.submissions(), found);
             best = Math.min(best, System.nanoTime() - start);
             assertThat(roster.learners())
                     .allMatch(one -> attribution.onlySubmissionOf(one).isPresent());

@@ -23,7 +23,7 @@ class TableTest {
     private static final Column NAME = Column.text("name", "Student");
     private static final Column POINTS = Column.number("points", "Adjustment");
     private static final Column REASON = Column.sentence("reason");
-    private static final Layout LAYOUT = Layout.of(List.of(NAME), POINTS, REASON);
+    private static final TableLayout LAYOUT = TableLayout.of(List.of(NAME), POINTS, REASON);
     private static final List<String> HEADER = List.of("name", "points", "reason");
 
     private final List<String> warnings = new ArrayList<>();
@@ -88,7 +88,7 @@ class TableTest {
                 "1.250,5|1250.5"
             })
     void aNumberMayHaveAnyDecimals(String cell, String value) {
-        assertThat(Numbers.parse(cell).orElseThrow()).isEqualByComparingTo(value);
+        assertThat(CellNumbers.parse(cell).orElseThrow()).isEqualByComparingTo(value);
     }
 
     @ParameterizedTest

@@ -2,8 +2,8 @@ package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.SequenceProcess;
-import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,15 +26,20 @@ final class CohortSearch {
     /** The number of tests on which one submission may run into the full step limit. */
     private static final int STOPPED_TESTS_MAX = 2;
 
-    private final Cohort cohort;
+    private final ComparedSubmissions cohort;
     private final CheckSandbox sandbox;
-    private final Oracle oracle;
-    private final Domains domains;
+    private final ReferenceOracle oracle;
+    private final ArgumentDomains domains;
     private final Consumer<String> progress;
-    private final SortedMap<String, SortedMap<Integer, Comparison>> differences = new TreeMap<>();
+    private final SortedMap<String, SortedMap<Integer, SequenceComparison>> differences = new TreeMap<>();
     private final SortedMap<String, String> incomplete = new TreeMap<>();
 
-    CohortSearch(Cohort cohort, CheckSandbox sandbox, Oracle oracle, Domains domains, Consumer<String> progress) {
+    CohortSearch(
+            ComparedSubmissions cohort,
+            CheckSandbox sandbox,
+            ReferenceOracle oracle,
+            ArgumentDomains domains,
+            Consumer<String> progress) {
         this.cohort = cohort;
         this.sandbox = sandbox;
         this.oracle = oracle;
@@ -43,7 +48,7 @@ final class CohortSearch {
     }
 
     /** Finds a minimal test for each submission that differs on an input. The inputs must be sorted best first. */
-    List<Input> witnesses(List<Input> inputs, Predicate<Sequence> fair) {
+    List<FuzzedInput> witnesses(List<FuzzedInput> inputs, Predicate<Sequence> fair) {
         forEach(
                 "comparing submissions",
                 cohort.fullMarks().keySet(),
@@ -59,12 +64,12 @@ final class CohortSearch {
                 .max(Comparator.comparingInt(name -> differences.get(name).keySet().stream()
                         .mapToInt(input -> contested.contains(input) ? 1 : -1)
                         .sum()));
-        List<Input> witnesses = new ArrayList<>();
+        List<FuzzedInput> witnesses = new ArrayList<>();
         try (SequenceProcess majority = typical.map(this::open).orElse(null)) {
             Predicate<Sequence> uncontested = majority == null ? fair : fair.and(test -> oracle.passes(majority, test));
             forEach("minimising", differences.keySet(), (name, search) -> {
-                List<Input> own = new ArrayList<>();
-                List<Input> common = new ArrayList<>();
+                List<FuzzedInput> own = new ArrayList<>();
+                List<FuzzedInput> common = new ArrayList<>();
                 differences
                         .get(name)
                         .forEach((input, answer) ->
@@ -78,11 +83,11 @@ final class CohortSearch {
         return witnesses;
     }
 
-    private void scan(String name, List<Comparison> comparisons, int inputs) {
+    private void scan(String name, List<SequenceComparison> comparisons, int inputs) {
         for (int index = 0; index < comparisons.size(); index++) {
             if (comparisons.get(index).differs()) {
                 differences.computeIfAbsent(name, first -> new TreeMap<>()).put(index, comparisons.get(index));
-            } else if (comparisons.get(index).result() == Comparison.Result.UNKNOWN) {
+            } else if (comparisons.get(index).result() == SequenceComparison.Result.UNKNOWN) {
                 incomplete.put(name, "some calls do not fit its declarations");
             }
         }
@@ -100,8 +105,8 @@ final class CohortSearch {
     }
 
     /** Each submission's answers to the tests. A list is shorter if the submission's process was lost. */
-    SortedMap<String, List<Comparison>> answers(List<Input> tests) {
-        SortedMap<String, List<Comparison>> answers = new TreeMap<>();
+    SortedMap<String, List<SequenceComparison>> answers(List<FuzzedInput> tests) {
+        SortedMap<String, List<SequenceComparison>> answers = new TreeMap<>();
         forEach(
                 "trying the tests",
                 tests.isEmpty() ? Set.of() : cohort.fullMarks().keySet(),

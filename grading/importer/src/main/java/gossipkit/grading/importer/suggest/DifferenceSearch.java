@@ -1,11 +1,11 @@
 package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.imported.SequenceProcess;
-import gossipkit.grading.remote.sequence.Comparison;
-import gossipkit.grading.remote.sequence.Comparison.Result;
 import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.tests.Minimiser;
@@ -31,30 +31,30 @@ final class DifferenceSearch {
 
     private static final long SHORT_LIMIT_MIN = 5_000;
 
-    private static final Comparison CUT_SHORT =
-            new Comparison(Result.UNKNOWN, 0, "was stopped here too, under a lower limit than in earlier tests");
+    private static final SequenceComparison CUT_SHORT = new SequenceComparison(
+            Result.UNKNOWN, 0, "was stopped here too, under a lower limit than in earlier tests");
 
     private final SequenceProcess process;
-    private final Oracle oracle;
-    private final Domains domains;
+    private final ReferenceOracle oracle;
+    private final ArgumentDomains domains;
     private long tries;
     private long stoppedSteps;
-    private Input smallest;
+    private FuzzedInput smallest;
 
-    DifferenceSearch(SequenceProcess process, Oracle oracle, Domains domains) {
+    DifferenceSearch(SequenceProcess process, ReferenceOracle oracle, ArgumentDomains domains) {
         this.process = process;
         this.oracle = oracle;
         this.domains = domains;
     }
 
     /** Compares the inputs in order. Returns fewer results if the implementation keeps hitting limits. */
-    List<Comparison> scan(List<Input> inputs) {
-        List<Sequence> sequences = inputs.stream().map(Input::sequence).toList();
-        List<Comparison> all = new ArrayList<>();
+    List<SequenceComparison> scan(List<FuzzedInput> inputs) {
+        List<Sequence> sequences = inputs.stream().map(FuzzedInput::sequence).toList();
+        List<SequenceComparison> all = new ArrayList<>();
         int stops = 0;
         while (all.size() < inputs.size() && stops < STOPS_MAX && !process.hasGivenUp()) {
             PlaySettings settings = oracle.settings(false).limitedTo(stops == 0 ? Long.MAX_VALUE : oracle.stepsMax());
-            for (Comparison one : process.compareSome(sequences.subList(all.size(), inputs.size()), settings)) {
+            for (SequenceComparison one : process.compareSome(sequences.subList(all.size(), inputs.size()), settings)) {
                 all.add(one);
                 stops += one.result() == Result.STOPPED ? 1 : 0;
                 stops += one.result() == Result.LOST ? STOPS_MAX : 0;
@@ -68,9 +68,9 @@ final class DifferenceSearch {
      *
      * @param stopsMax after so many stops, the other tests get the short limit, at which a stop proves nothing
      */
-    List<Comparison> answers(List<Input> tests, int stopsMax) {
-        List<Comparison> all = new ArrayList<>();
-        for (Input test : tests) {
+    List<SequenceComparison> answers(List<FuzzedInput> tests, int stopsMax) {
+        List<SequenceComparison> all = new ArrayList<>();
+        for (FuzzedInput test : tests) {
             boolean quick = all.stream().filter(DifferenceSearch::isStop).count() >= stopsMax;
             PlaySettings settings = oracle.settings(true)
                     .limitedTo(quick ? shortLimit(oracle.stepsOf(test.sequence())) : Long.MAX_VALUE);
@@ -80,7 +80,7 @@ final class DifferenceSearch {
         return all;
     }
 
-    private static boolean isStop(Comparison answer) {
+    private static boolean isStop(SequenceComparison answer) {
         return answer.result() == Result.STOPPED || answer.result() == Result.LOST;
     }
 
@@ -94,8 +94,8 @@ final class DifferenceSearch {
     }
 
     /** Cuts the input off after the call that was answered differently. */
-    Input upTo(Input input, Comparison difference) {
-        return Input.of(input.sequence().first(difference.statement() + 1), domains, input.probes());
+    FuzzedInput upTo(FuzzedInput input, SequenceComparison difference) {
+        return FuzzedInput.of(input.sequence().first(difference.statement() + 1), domains, input.probes());
     }
 
     /**
@@ -103,17 +103,17 @@ final class DifferenceSearch {
      *
      * @param fair what a test must satisfy besides showing the difference
      */
-    Optional<Input> witness(List<Input> differing, Predicate<Sequence> fair) {
+    Optional<FuzzedInput> witness(List<FuzzedInput> differing, Predicate<Sequence> fair) {
         int minimisations = 0;
         stoppedSteps = 0;
-        for (Input start : differing.stream()
-                .sorted(Input.BEST_FIRST)
+        for (FuzzedInput start : differing.stream()
+                .sorted(FuzzedInput.BEST_FIRST)
                 .limit(CANDIDATES_MAX)
                 .toList()) {
             tries = 0;
             if (!hasLoopedEnough() && differs(start.sequence(), start, fair, true, true)) {
                 // Resetting static fields and allowing the full step limit for each try is slow, and rarely needed.
-                Optional<Input> test = minimal(start, fair, false).or(() -> minimal(start, fair, true));
+                Optional<FuzzedInput> test = minimal(start, fair, false).or(() -> minimal(start, fair, true));
                 if (test.isPresent() || ++minimisations == MINIMISATIONS_MAX) {
                     return test;
                 }
@@ -122,15 +122,15 @@ final class DifferenceSearch {
         return Optional.empty();
     }
 
-    private Optional<Input> minimal(Input start, Predicate<Sequence> fair, boolean alone) {
-        Input whole = smallest;
+    private Optional<FuzzedInput> minimal(FuzzedInput start, Predicate<Sequence> fair, boolean alone) {
+        FuzzedInput whole = smallest;
         Minimiser.minimise(
                 start.sequence().statements().stream()
                         .map(one -> new ShrinkableStatement(one.id(), one.call()))
                         .toList(),
                 steps -> differs(sequenceOf(steps), smallest, fair, alone, !alone),
                 () -> tries >= TRIES_MAX || hasLoopedEnough());
-        Input found = smallest;
+        FuzzedInput found = smallest;
         // Only the whole limit tells slow code from endless code.
         boolean reliable = oracle.confirms(found.sequence()) && differs(found.sequence(), found, fair, true, false);
         smallest = whole;
@@ -145,8 +145,9 @@ final class DifferenceSearch {
                 .normalised();
     }
 
-    /** Whether the last call shows a difference. The calls may have no {@link Novelty} that {@code before} lacks. */
-    private boolean differs(Sequence calls, Input before, Predicate<Sequence> fair, boolean alone, boolean quick) {
+    /** Whether the last call shows a difference. The calls may have no {@link InputNovelty} that {@code before} lacks. */
+    private boolean differs(
+            Sequence calls, FuzzedInput before, Predicate<Sequence> fair, boolean alone, boolean quick) {
         if (calls.length() == 0 || !before.novelty().containsAll(domains.noveltyOf(calls))) {
             return false;
         }
@@ -157,11 +158,11 @@ final class DifferenceSearch {
             return false;
         }
         PlaySettings settings = oracle.settings(alone).limitedTo(quick ? shortLimit(answer.steps()) : Long.MAX_VALUE);
-        for (Comparison one : process.compareSome(List.of(test), settings)) {
+        for (SequenceComparison one : process.compareSome(List.of(test), settings)) {
             tries += one.result() == Result.LOST ? TRIES_MAX : 0;
             stoppedSteps += isStop(one) ? settings.steps() : 0;
             if (one.differs() && fair.test(test)) {
-                smallest = Input.of(test, domains, new BitSet());
+                smallest = FuzzedInput.of(test, domains, new BitSet());
                 return true;
             }
         }

@@ -1,7 +1,7 @@
 package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.base.JavaLexer;
-import gossipkit.grading.remote.sequence.Leniency;
+import gossipkit.grading.remote.sequence.OutputLeniency;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,9 +19,9 @@ final class IgnoredOutput {
 
     private IgnoredOutput() {}
 
-    static List<Leniency> in(Collection<String> sources) {
+    static List<OutputLeniency> in(Collection<String> sources) {
         List<String> calls = sources.stream().flatMap(IgnoredOutput::calls).toList();
-        return Stream.of(Leniency.values())
+        return Stream.of(OutputLeniency.values())
                 .filter(one ->
                         calls.stream().anyMatch(Pattern.compile(callsFor(one)).asPredicate()))
                 .toList();
@@ -36,7 +36,7 @@ final class IgnoredOutput {
                         String.join("", tokens.subList(name, Math.min(tokens.size(), name + TOKENS_OF_CALL))));
     }
 
-    private static String callsFor(Leniency leniency) {
+    private static String callsFor(OutputLeniency leniency) {
         return switch (leniency) {
             // Always ignored: trailing blanks are invisible, and most learners print them.
             case TRAILING_BLANKS -> "";

@@ -27,20 +27,25 @@ final class InputSearch {
     private static final int BATCHES_OF_ROUND = 40;
     private static final int BATCH_SIZE = 50;
 
-    private final Dice dice;
+    private final RandomChoices dice;
     private final SequenceVariation variation;
-    private final Domains domains;
-    private final Oracle oracle;
+    private final ArgumentDomains domains;
+    private final ReferenceOracle oracle;
     private final Set<List<Term>> tried = new HashSet<>();
-    private final List<Input> inputs = new ArrayList<>();
-    private final Map<Integer, Input> bestByProbe = new TreeMap<>();
-    private final Map<BitSet, Input> bestByPath = new LinkedHashMap<>();
-    private final List<Input> seeds;
+    private final List<FuzzedInput> inputs = new ArrayList<>();
+    private final Map<Integer, FuzzedInput> bestByProbe = new TreeMap<>();
+    private final Map<BitSet, FuzzedInput> bestByPath = new LinkedHashMap<>();
+    private final List<FuzzedInput> seeds;
     private long calls;
     private long size;
     private long steps;
 
-    InputSearch(Dice dice, SequenceVariation variation, Domains domains, Oracle oracle, List<Sequence> examples) {
+    InputSearch(
+            RandomChoices dice,
+            SequenceVariation variation,
+            ArgumentDomains domains,
+            ReferenceOracle oracle,
+            List<Sequence> examples) {
         this.dice = dice;
         this.variation = variation;
         this.domains = domains;
@@ -50,7 +55,7 @@ final class InputSearch {
     }
 
     /** All inputs so far, in the order in which they were found. */
-    List<Input> inputs() {
+    List<FuzzedInput> inputs() {
         return List.copyOf(inputs);
     }
 
@@ -67,7 +72,7 @@ final class InputSearch {
                         && size < SIZE_OF_ROUND
                         && steps < STEPS_OF_ROUND;
                 batch++) {
-            List<List<Input>> pools = pools(targets);
+            List<List<FuzzedInput>> pools = pools(targets);
             play(Stream.generate(() -> variation.vary(
                             dice.of(dice.of(pools)).sequence(), dice.of(seeds).sequence()))
                     .limit(batchSize)
@@ -75,9 +80,9 @@ final class InputSearch {
         }
     }
 
-    private List<List<Input>> pools(List<BitSet> targets) {
-        List<Input> paths = List.copyOf(bestByPath.values());
-        List<List<Input>> pools = new ArrayList<>(List.of(seeds, paths));
+    private List<List<FuzzedInput>> pools(List<BitSet> targets) {
+        List<FuzzedInput> paths = List.copyOf(bestByPath.values());
+        List<List<FuzzedInput>> pools = new ArrayList<>(List.of(seeds, paths));
         Set<BitSet> taken = new HashSet<>();
         pools.add(bestByProbe.values().stream()
                 .filter(input -> taken.add(input.probes()))
@@ -99,18 +104,18 @@ final class InputSearch {
     private void play(List<Sequence> candidates) {
         List<Sequence> fresh = candidates.stream()
                 .filter(one -> one.length() > 0 && tried.add(one.calls()))
-                .filter(one -> Novelty.distanceOf(domains.noveltyOf(one)) != Novelty.Distance.INVALID)
+                .filter(one -> InputNovelty.distanceOf(domains.noveltyOf(one)) != InputNovelty.Distance.INVALID)
                 .toList();
         for (Playback playback : oracle.answer(fresh)) {
             steps += playback.steps();
             if (playback.sequence().length() > 0) {
-                add(Input.of(playback.sequence(), domains, playback.probes()));
+                add(FuzzedInput.of(playback.sequence(), domains, playback.probes()));
             }
         }
     }
 
-    private void add(Input input) {
-        BinaryOperator<Input> better = BinaryOperator.minBy(Input.BEST_FIRST);
+    private void add(FuzzedInput input) {
+        BinaryOperator<FuzzedInput> better = BinaryOperator.minBy(FuzzedInput.BEST_FIRST);
         inputs.add(input);
         calls += input.sequence().length();
         size += input.size();

@@ -29,11 +29,11 @@ final class JavaExpressions {
 
     private static final int MAP_OF_MAX = 10;
 
-    private final Imports imports;
+    private final TestImports imports;
     private final ReferenceTypes types;
     private final Map<Integer, String> variables = new HashMap<>();
 
-    JavaExpressions(Imports imports, ReferenceTypes types) {
+    JavaExpressions(TestImports imports, ReferenceTypes types) {
         this.imports = imports;
         this.types = types;
     }

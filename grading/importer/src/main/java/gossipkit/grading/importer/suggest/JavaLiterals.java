@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.Term;
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -27,7 +27,7 @@ final class JavaLiterals {
             case "java.lang.Double" -> floatingPoint(literal, type, "");
             case "java.lang.Float" -> floatingPoint(literal, type, "f");
             case "java.math.BigInteger", "java.math.BigDecimal" -> "new " + type + "(\"" + text + "\")";
-            default -> Literals.value(literal).isPresent() ? type + ".parse(\"" + text + "\")" : type + "." + text;
+            default -> LiteralTerms.value(literal).isPresent() ? type + ".parse(\"" + text + "\")" : type + "." + text;
         };
     }
 
@@ -38,7 +38,7 @@ final class JavaLiterals {
             case "-Infinity" -> type + ".NEGATIVE_INFINITY";
             case "-0.0" -> "-0.0" + suffix;
             default -> {
-                BigDecimal number = Constants.numberOf(literal).orElseThrow();
+                BigDecimal number = ReferenceConstants.numberOf(literal).orElseThrow();
                 boolean plain = Math.abs(number.precision() - number.scale()) < PLAIN_DIGITS_MAX;
                 yield (plain
                                 ? number.setScale(Math.max(1, number.scale())).toPlainString()

@@ -2,7 +2,7 @@ package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.remote.sequence.Members;
+import gossipkit.grading.remote.sequence.MemberLookup;
 import java.util.Comparator;
 
 /** The versions of JUnit in which suggested tests can be written. */
@@ -35,6 +35,9 @@ enum JunitVersion {
         if (!check.testName().engine().equals(FOUR.engine)) {
             return FIVE;
         }
-        return Members.supertypes(check.type()).anyMatch(type -> type.getName().equals(THREE.marker)) ? THREE : FOUR;
+        return MemberLookup.supertypes(check.type())
+                        .anyMatch(type -> type.getName().equals(THREE.marker))
+                ? THREE
+                : FOUR;
     }
 }

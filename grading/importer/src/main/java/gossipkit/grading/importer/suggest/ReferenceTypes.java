@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.remote.sequence.Members;
+import gossipkit.grading.remote.sequence.MemberLookup;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.testrunner.TestLoader;
 import java.lang.reflect.Executable;
@@ -19,12 +19,12 @@ final class ReferenceTypes {
 
     private final CompiledSubject reference;
     private final ProjectOutline outline;
-    private final Members members;
+    private final MemberLookup members;
 
     ReferenceTypes(CompiledSubject reference) {
         this.reference = reference;
         this.outline = reference.lab().project().outline();
-        this.members = new Members(
+        this.members = new MemberLookup(
                 new TestLoader(Map.of(), new LinkedSubject(reference, Optional.empty()).classes(), Optional.empty()));
     }
 

@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.ResultMatcher;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.sequence.Term.Kind;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /** Writes the assertions on one result in a suggested test. {@link ResultMatcher} must judge results the same way. */
 record ResultAssertions(
         JavaExpressions expressions,
-        Imports imports,
+        TestImports imports,
         ReferenceTypes types,
         TestConventions conventions,
         Consumer<String> lines) {
@@ -48,9 +48,9 @@ record ResultAssertions(
     }
 
     private void expectNear(Term expected, String actual) {
-        Term tolerance = Literals.of(ResultMatcher.tolerance(expected, conventions.tolerance()));
-        int scale = Constants.numberOf(tolerance).orElseThrow().scale() + GUARD_DIGITS;
-        Term rounded = Constants.numberOf(expected)
+        Term tolerance = LiteralTerms.of(ResultMatcher.tolerance(expected, conventions.tolerance()));
+        int scale = ReferenceConstants.numberOf(tolerance).orElseThrow().scale() + GUARD_DIGITS;
+        Term rounded = ReferenceConstants.numberOf(expected)
                 .map(exact -> expected.withText(
                         exact.setScale(scale, RoundingMode.HALF_UP).toString()))
                 .orElse(expected);

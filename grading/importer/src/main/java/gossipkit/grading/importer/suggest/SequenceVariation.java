@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -23,7 +23,7 @@ final class SequenceVariation {
     private static final int FIRST_UNCACHED = 128;
     private static final List<Type> ERASURES = List.of(Type.getType(Object.class), Type.getType(Comparable.class));
 
-    private final Dice dice;
+    private final RandomChoices dice;
     private final ValueVariation values;
     private final List<List<Term>> callsByMember;
     private final List<Term> observers;
@@ -32,7 +32,7 @@ final class SequenceVariation {
     private List<Term> neighbours;
     private int nextId;
 
-    SequenceVariation(Dice dice, ValueVariation values, Examples examples) {
+    SequenceVariation(RandomChoices dice, ValueVariation values, RecordedCalls examples) {
         this.dice = dice;
         this.values = values;
         this.callsByMember = examples.callsByMember();
@@ -80,7 +80,7 @@ final class SequenceVariation {
                 ? node
                 : node.with(node.parts().stream()
                         .map(part -> part.isLiteralOf(Integer.class)
-                                ? Literals.of(Integer.parseInt(part.text()) | FIRST_UNCACHED)
+                                ? LiteralTerms.of(Integer.parseInt(part.text()) | FIRST_UNCACHED)
                                 : part)
                         .toList());
     }

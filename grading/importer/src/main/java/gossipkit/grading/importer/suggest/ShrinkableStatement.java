@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.tests.Simplifiable;
 import java.math.BigDecimal;
@@ -61,14 +61,14 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
     }
 
     private static Stream<Term> simpler(Term value) {
-        Optional<BigDecimal> number = Constants.numberOf(value);
+        Optional<BigDecimal> number = ReferenceConstants.numberOf(value);
         if (number.isPresent()) {
             return smaller(number.get())
                     .map(one -> ValueVariation.withNumber(value, one))
                     .distinct();
         } else if (value.isLiteralOf(String.class)) {
             return Stream.concat(
-                    shorter(Texts.tokens(value.text())).map(rest -> Literals.of(String.join("", rest))),
+                    shorter(StringTokens.tokens(value.text())).map(rest -> LiteralTerms.of(String.join("", rest))),
                     shorter(value));
         }
         return Stream.concat(shorter(value), withSimplerPart(value));
@@ -76,7 +76,7 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
 
     private static Stream<Term> shorter(Term value) {
         if (value.isLiteralOf(String.class)) {
-            return shorter(Texts.characters(value.text())).map(rest -> Literals.of(String.join("", rest)));
+            return shorter(StringTokens.characters(value.text())).map(rest -> LiteralTerms.of(String.join("", rest)));
         }
         return value.isContainer() ? shorter(value.parts()).map(value::with) : Stream.empty();
     }

@@ -2,7 +2,7 @@ package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
-import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.SequenceComparison;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,8 +25,8 @@ public record Suggestion(
         int calls,
         String expected,
         List<String> unusual,
-        SortedMap<Integer, Comparison> mutants,
-        SortedMap<String, Comparison> submissions) {
+        SortedMap<Integer, SequenceComparison> mutants,
+        SortedMap<String, SequenceComparison> submissions) {
 
     /** Submissions with the same answer. */
     public record Group(String answer, List<String> names) {}
@@ -45,7 +45,7 @@ public record Suggestion(
     /** How many submissions pass this test. */
     public long agreeing() {
         return submissions.values().stream()
-                .filter(one -> one.result() == Comparison.Result.SAME)
+                .filter(one -> one.result() == SequenceComparison.Result.SAME)
                 .count();
     }
 
@@ -53,7 +53,7 @@ public record Suggestion(
     public List<Group> groups() {
         SortedMap<String, List<String>> names = new TreeMap<>();
         submissions.forEach((name, answer) -> {
-            if (answer.result() != Comparison.Result.SAME) {
+            if (answer.result() != SequenceComparison.Result.SAME) {
                 names.computeIfAbsent(text(answer), first -> new ArrayList<>())
                         .add(Harmless.line(name, Harmless.CHARS_MAX));
             }
@@ -65,8 +65,8 @@ public record Suggestion(
     }
 
     /** Describes an answer. The text names the call if the answer is not to the last call. */
-    public String text(Comparison answer) {
-        if (answer.result() == Comparison.Result.UNKNOWN) {
+    public String text(SequenceComparison answer) {
+        if (answer.result() == SequenceComparison.Result.UNKNOWN) {
             return "not compared: " + answer.answer();
         }
         return Legible.line(answer.answer())

@@ -2,8 +2,8 @@ package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.core.result.Failure;
-import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -16,22 +16,22 @@ import java.util.stream.IntStream;
 /** Finds a minimal test to suggest for each surviving mutant. Mutants are trusted, so they share one process. */
 final class SurvivorSearch {
 
-    private final List<Suggester.Mutant> mutants;
+    private final List<TestSuggester.Mutant> mutants;
     private final SequenceProcess process;
     private final DifferenceSearch search;
     private final List<BitSet> lines = new ArrayList<>();
-    private final SortedMap<Integer, Input> witnesses = new TreeMap<>();
+    private final SortedMap<Integer, FuzzedInput> witnesses = new TreeMap<>();
 
     /** @param places the line of each probe in the reference */
     SurvivorSearch(
-            List<Suggester.Mutant> mutants,
+            List<TestSuggester.Mutant> mutants,
             List<Failure.Place> places,
             SequenceProcess process,
             DifferenceSearch search) {
         this.mutants = mutants;
         this.process = process;
         this.search = search;
-        for (Suggester.Mutant mutant : mutants) {
+        for (TestSuggester.Mutant mutant : mutants) {
             lines.add(IntStream.range(0, places.size())
                     .filter(probe -> places.get(probe).equals(mutant.place()))
                     .collect(BitSet::new, BitSet::set, BitSet::or));
@@ -45,18 +45,18 @@ final class SurvivorSearch {
 
     private IntStream open() {
         return IntStream.range(0, mutants.size())
-                .filter(mutant -> distanceOf(mutant).compareTo(Novelty.Distance.EDGE) > 0);
+                .filter(mutant -> distanceOf(mutant).compareTo(InputNovelty.Distance.EDGE) > 0);
     }
 
-    private Novelty.Distance distanceOf(int mutant) {
-        return witnesses.containsKey(mutant) ? witnesses.get(mutant).distance() : Novelty.Distance.INVALID;
+    private InputNovelty.Distance distanceOf(int mutant) {
+        return witnesses.containsKey(mutant) ? witnesses.get(mutant).distance() : InputNovelty.Distance.INVALID;
     }
 
     /** Tries new inputs, which come best first, on the mutants whose line they reach. */
-    void tryInputs(List<Input> inputs, Predicate<Sequence> fair) {
+    void tryInputs(List<FuzzedInput> inputs, Predicate<Sequence> fair) {
         for (int mutant : open().toArray()) {
             BitSet line = lines.get(mutant);
-            List<Input> reaching = inputs.stream()
+            List<FuzzedInput> reaching = inputs.stream()
                     .filter(input -> line.isEmpty() || input.probes().intersects(line))
                     .filter(input -> input.distance().compareTo(distanceOf(mutant)) < 0)
                     .toList();
@@ -64,8 +64,8 @@ final class SurvivorSearch {
                 continue;
             }
             process.use(mutants.get(mutant).classes());
-            List<Comparison> answers = search.scan(reaching);
-            List<Input> differing = IntStream.range(0, answers.size())
+            List<SequenceComparison> answers = search.scan(reaching);
+            List<FuzzedInput> differing = IntStream.range(0, answers.size())
                     .filter(index -> answers.get(index).differs())
                     .mapToObj(index -> search.upTo(reaching.get(index), answers.get(index)))
                     .toList();
@@ -73,13 +73,13 @@ final class SurvivorSearch {
         }
     }
 
-    Collection<Input> witnesses() {
+    Collection<FuzzedInput> witnesses() {
         return witnesses.values();
     }
 
     /** Each mutant's answers to the tests, by the mutant's index. A list is shorter if the process was lost. */
-    SortedMap<Integer, List<Comparison>> answers(List<Input> tests) {
-        SortedMap<Integer, List<Comparison>> answers = new TreeMap<>();
+    SortedMap<Integer, List<SequenceComparison>> answers(List<FuzzedInput> tests) {
+        SortedMap<Integer, List<SequenceComparison>> answers = new TreeMap<>();
         for (int mutant = 0; mutant < mutants.size(); mutant++) {
             process.use(mutants.get(mutant).classes());
             answers.put(mutant, search.answers(tests, Integer.MAX_VALUE));

@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Leniency;
+import gossipkit.grading.remote.sequence.OutputLeniency;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -18,14 +18,14 @@ final class TestBody {
     private static final String INDENT = "    ";
 
     private final Sequence sequence;
-    private final Imports imports;
+    private final TestImports imports;
 
     private final TestConventions conventions;
     private final JavaExpressions expressions;
     private final ResultAssertions assertions;
     private final List<String> lines = new ArrayList<>();
 
-    TestBody(Sequence sequence, Imports imports, ReferenceTypes types, TestConventions conventions) {
+    TestBody(Sequence sequence, TestImports imports, ReferenceTypes types, TestConventions conventions) {
         this.sequence = sequence;
         this.imports = imports;
 
@@ -162,8 +162,8 @@ final class TestBody {
         lines.addAll(List.of("} finally {", INDENT + "System.setOut(standardOut);", "}"));
         lines.add("String printedText = printedBytes.toString(\"UTF-8\").replace(\"\\r\\n\", \"\\n\");");
         assertions.expect(
-                expected.withText(Leniency.apply(conventions.ignored(), expected.text())),
-                conventions.ignored().stream().map(Leniency::source).reduce("printedText", String::concat),
+                expected.withText(OutputLeniency.apply(conventions.ignored(), expected.text())),
+                conventions.ignored().stream().map(OutputLeniency::source).reduce("printedText", String::concat),
                 false);
     }
 }

@@ -3,7 +3,7 @@ package gossipkit.grading.importer.suggest;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.remote.sequence.Leniency;
+import gossipkit.grading.remote.sequence.OutputLeniency;
 import gossipkit.grading.remote.sequence.Term;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * @param ignored the differences in standard output that the tests ignore
  */
 record TestConventions(
-        JunitVersion junit, Set<String> words, double tolerance, List<Term> fields, List<Leniency> ignored) {
+        JunitVersion junit, Set<String> words, double tolerance, List<Term> fields, List<OutputLeniency> ignored) {
 
     private static final Pattern TAKES_TOLERANCE = Pattern.compile(
             "assert(Array)?Equals\\(.*(DDD|FFF|\\[DD|\\[FF)\\).*|(offset|within|withPrecision|isWithin|closeTo)\\(.*");
@@ -35,12 +35,12 @@ record TestConventions(
         double tolerance = 0;
         double lastFraction = 0;
         Set<Term> fields = new LinkedHashSet<>();
-        for (AbstractInsnNode next : Constants.instructions(
+        for (AbstractInsnNode next : ReferenceConstants.instructions(
                         new TreeMap<>(reference.checks().of(true).files()).values())
                 .toList()) {
             if (next instanceof LdcInsnNode load && load.cst instanceof Number number) {
                 lastFraction = Math.abs(number.doubleValue()) < 1
-                        ? Constants.decimal(number).doubleValue()
+                        ? ReferenceConstants.decimal(number).doubleValue()
                         : 0;
             } else if (next instanceof MethodInsnNode call
                     && TAKES_TOLERANCE.matcher(call.name + call.desc).matches()) {

@@ -24,14 +24,14 @@ final class TestFile {
     private final String className;
     private final ReferenceTypes types;
     private final TestConventions conventions;
-    private final Imports imports;
+    private final TestImports imports;
     private final Map<String, String> methods = new LinkedHashMap<>();
 
     TestFile(String packageName, String name, ReferenceTypes types, TestConventions conventions) {
         this.className = ClassFiles.qualified(packageName, name);
         this.types = types;
         this.conventions = conventions;
-        this.imports = new Imports(packageName, conventions.junit(), types);
+        this.imports = new TestImports(packageName, conventions.junit(), types);
     }
 
     /** Adds a test, and returns how JUnit finds it. */
@@ -85,10 +85,10 @@ final class TestFile {
             return Optional.of("Null");
         } else if (value.kind() != Kind.LITERAL || value.text().isEmpty()) {
             return Optional.of("Empty")
-                    .filter(any -> (value.isContainer() || Domain.isText(value))
+                    .filter(any -> (value.isContainer() || ArgumentDomain.isText(value))
                             && value.parts().isEmpty());
         }
-        String text = Constants.numberOf(value)
+        String text = ReferenceConstants.numberOf(value)
                 .map(number -> number.stripTrailingZeros().toPlainString().replace("-", "Minus"))
                 .orElse(value.text());
         return Optional.of(capitalised(text.toLowerCase(Locale.ROOT)))

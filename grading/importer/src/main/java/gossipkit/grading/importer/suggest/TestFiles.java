@@ -21,18 +21,18 @@ import java.util.stream.Collectors;
 final class TestFiles {
 
     private final Map<Place, TestFile> files = new HashMap<>();
-    private final Map<Input, TestFile> fileOfTest = new HashMap<>();
-    private final Map<TestName, Input> tests = new LinkedHashMap<>();
-    private final Map<Input, String> methods = new HashMap<>();
+    private final Map<FuzzedInput, TestFile> fileOfTest = new HashMap<>();
+    private final Map<TestName, FuzzedInput> tests = new LinkedHashMap<>();
+    private final Map<FuzzedInput, String> methods = new HashMap<>();
 
     /** Some file systems ignore case. */
     private final Set<String> classNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     private record Place(String task, String packageName) {}
 
-    TestFiles(List<Input> inputs, Lab lab, TaskCalls tasks, ReferenceTypes types, TestConventions conventions) {
+    TestFiles(List<FuzzedInput> inputs, Lab lab, TaskCalls tasks, ReferenceTypes types, TestConventions conventions) {
         String mainClass = ClassFiles.simpleName(lab.project().outline().mainClass());
-        for (Input input : inputs) {
+        for (FuzzedInput input : inputs) {
             String task = tasks.taskOf(input.sequence());
             String packageName = types.packageFor(input.sequence().last().call());
             String stem = mainClass + (tasks.hasSeveralTasks() ? camelCase(task) : "");
@@ -47,7 +47,7 @@ final class TestFiles {
     }
 
     private static String camelCase(String task) {
-        return Texts.tokens(task).stream()
+        return StringTokens.tokens(task).stream()
                 .filter(token -> Character.isLetterOrDigit(token.charAt(0)))
                 .map(TestFile::capitalised)
                 .collect(Collectors.joining());
@@ -64,7 +64,7 @@ final class TestFiles {
     }
 
     /** Disables a test in its file. {@link #method} still gives the test as it would run. */
-    void disable(Input test, String reason) {
+    void disable(FuzzedInput test, String reason) {
         tests.keySet().stream()
                 .filter(name -> tests.get(name).equals(test))
                 .forEach(name -> fileOfTest.get(test).disable(name, reason));
@@ -84,12 +84,12 @@ final class TestFiles {
         return sources;
     }
 
-    String method(Input test) {
+    String method(FuzzedInput test) {
         return methods.get(test);
     }
 
     /** The tests that compile, and that pass on the reference under JUnit in the given process. */
-    List<Input> passing(CompiledSubject reference, SequenceProcess process) {
+    List<FuzzedInput> passing(CompiledSubject reference, SequenceProcess process) {
         Map<String, byte[]> classes = ReferenceCompiler.furtherTests(reference, sources());
         Set<TestName> passed = new HashSet<>();
         tests.keySet().stream()

@@ -22,12 +22,12 @@ import org.objectweb.asm.tree.TypeInsnNode;
 /** Lists the methods of the reference for which no test could be suggested, each with the reason. */
 final class UntestedMethods {
 
-    private final Examples examples;
+    private final RecordedCalls examples;
     private final Set<Term> answered;
-    private final Oracle oracle;
+    private final ReferenceOracle oracle;
     private final ReferenceTypes types;
 
-    UntestedMethods(Examples examples, List<Input> inputs, Oracle oracle, ReferenceTypes types) {
+    UntestedMethods(RecordedCalls examples, List<FuzzedInput> inputs, ReferenceOracle oracle, ReferenceTypes types) {
         this.examples = examples;
         this.oracle = oracle;
         this.types = types;
@@ -52,7 +52,7 @@ final class UntestedMethods {
 
     /** A sentence for each exception that a method threw, the reference's own code creates, and no test expects. */
     SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
-        Set<String> made = Constants.instructions(reference.classes().values())
+        Set<String> made = ReferenceConstants.instructions(reference.classes().values())
                 .filter(instruction -> instruction.getOpcode() == Opcodes.NEW)
                 .map(instruction -> ((TypeInsnNode) instruction).desc.replace('/', '.'))
                 .collect(Collectors.toSet());

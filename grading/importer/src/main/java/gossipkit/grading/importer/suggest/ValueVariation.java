@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.sequence.Term.Kind;
 import java.lang.reflect.Field;
@@ -30,14 +30,14 @@ final class ValueVariation {
             ChronoUnit.MONTHS,
             ChronoUnit.YEARS);
 
-    private final Dice dice;
-    private final Domains domains;
-    private final Constants constants;
+    private final RandomChoices dice;
+    private final ArgumentDomains domains;
+    private final ReferenceConstants constants;
     private final List<String> characters;
     private final ReferenceTypes types;
     private List<Term> context;
 
-    ValueVariation(Dice dice, Domains domains, Constants constants, ReferenceTypes types) {
+    ValueVariation(RandomChoices dice, ArgumentDomains domains, ReferenceConstants constants, ReferenceTypes types) {
         this.dice = dice;
         this.domains = domains;
         this.constants = constants;
@@ -77,11 +77,13 @@ final class ValueVariation {
         int index = parent.parts().size() - 1 - dice.below(parent.arguments().size());
         return parent.withPart(
                 index,
-                value(Domains.placeOf(place, parent, index), parent.parts().get(index)));
+                value(
+                        ArgumentDomains.placeOf(place, parent, index),
+                        parent.parts().get(index)));
     }
 
     private Term value(String place, Term value) {
-        Domain domain = domains.at(place);
+        ArgumentDomain domain = domains.at(place);
         Term other = exampleFor(value, domain);
         Term neighbour = dice.of(context);
         boolean fits = neighbour.kind() == value.kind()
@@ -101,7 +103,7 @@ final class ValueVariation {
     }
 
     /** One of the tests' values that can take the place of this one, or else the value itself. */
-    private Term exampleFor(Term value, Domain domain) {
+    private Term exampleFor(Term value, ArgumentDomain domain) {
         Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
         boolean changesType = example.kind() == Kind.LITERAL
                 && value.kind() == Kind.LITERAL
@@ -109,23 +111,26 @@ final class ValueVariation {
         return changesType || example.contains(Kind.VARIABLE) ? value : example;
     }
 
-    private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
-        Object value = Literals.value(literal).orElse(null);
-        Optional<BigDecimal> number = Constants.numberOf(literal);
+    private Term literal(Term literal, ArgumentDomain domain, Term other, Term neighbour) {
+        Object value = LiteralTerms.value(literal).orElse(null);
+        Optional<BigDecimal> number = ReferenceConstants.numberOf(literal);
         if (number.isPresent()) {
             return withNumber(
                     literal,
-                    number(number.get(), domain, Constants.numberOf(neighbour).orElse(BigDecimal.ONE)));
+                    number(
+                            number.get(),
+                            domain,
+                            ReferenceConstants.numberOf(neighbour).orElse(BigDecimal.ONE)));
         } else if (value instanceof String text) {
-            return Literals.of(text(text, domain, Domain.isText(other) ? other.text() : ""));
+            return LiteralTerms.of(text(text, domain, ArgumentDomain.isText(other) ? other.text() : ""));
         } else if (value instanceof Character) {
             return literal.withText(character(domain).substring(0, 1));
         } else if (value instanceof Boolean flag) {
-            return Literals.of(!flag);
+            return LiteralTerms.of(!flag);
         } else if (value instanceof Temporal time) {
-            return Literals.of(shifted(time));
+            return LiteralTerms.of(shifted(time));
         } else if (value instanceof Duration length) {
-            return Literals.of(length.dividedBy(4).multipliedBy(dice.below(5)));
+            return LiteralTerms.of(length.dividedBy(4).multipliedBy(dice.below(5)));
         }
         return value != null
                 ? other
@@ -146,7 +151,7 @@ final class ValueVariation {
         }
     }
 
-    private BigDecimal number(BigDecimal old, Domain domain, BigDecimal neighbour) {
+    private BigDecimal number(BigDecimal old, ArgumentDomain domain, BigDecimal neighbour) {
         BigDecimal landmark = dice.of(domain.landmarks());
         BigDecimal step = BigDecimal.valueOf(dice.oneIn(2) ? 1 : -1, Math.max(0, dice.oneIn(2) ? old.scale() : 0));
         return switch (dice.below(9)) {
@@ -171,7 +176,7 @@ final class ValueVariation {
     static Term withNumber(Term literal, BigDecimal number) {
         boolean fractional = literal.isFloatingPoint() || literal.isLiteralOf(BigDecimal.class);
         try {
-            return Literals.of(Literals.value(literal.withText(
+            return LiteralTerms.of(LiteralTerms.value(literal.withText(
                             fractional
                                     ? number.toPlainString()
                                     : number.toBigInteger().toString()))
@@ -181,15 +186,15 @@ final class ValueVariation {
         }
     }
 
-    private String text(String old, Domain domain, String other) {
+    private String text(String old, ArgumentDomain domain, String other) {
         String constant = constants.strings().isEmpty() ? other : dice.of(constants.strings());
         List<String> parts = switch (dice.below(10)) {
-            case 0 -> dice.oneIn(2) ? List.of(constant) : dice.edited(Texts.tokens(old), List.of(constant));
-            case 1, 2 -> dice.edited(Texts.tokens(old), Texts.tokens(other));
-            case 3 -> dice.edited(Texts.characters(old), Texts.characters(other));
-            case 4, 5 -> dice.edited(Texts.characters(old), List.of(character(domain)));
-            case 6, 7 -> withOneReplaced(Texts.characters(old), any -> character(domain));
-            default -> withOneReplaced(Texts.tokens(old), token -> similarToken(token, domain));
+            case 0 -> dice.oneIn(2) ? List.of(constant) : dice.edited(StringTokens.tokens(old), List.of(constant));
+            case 1, 2 -> dice.edited(StringTokens.tokens(old), StringTokens.tokens(other));
+            case 3 -> dice.edited(StringTokens.characters(old), StringTokens.characters(other));
+            case 4, 5 -> dice.edited(StringTokens.characters(old), List.of(character(domain)));
+            case 6, 7 -> withOneReplaced(StringTokens.characters(old), any -> character(domain));
+            default -> withOneReplaced(StringTokens.tokens(old), token -> similarToken(token, domain));
         };
         return String.join("", parts);
     }
@@ -203,8 +208,8 @@ final class ValueVariation {
         return changed;
     }
 
-    private String similarToken(String token, Domain domain) {
-        char kind = Texts.shape(token).charAt(0);
+    private String similarToken(String token, ArgumentDomain domain) {
+        char kind = StringTokens.shape(token).charAt(0);
         if (kind == '0' && dice.oneIn(2)) {
             return number(new BigDecimal(token), domain, BigDecimal.ONE)
                     .abs()
@@ -212,12 +217,12 @@ final class ValueVariation {
                     .toString();
         }
         List<String> similar = domain.tokens().stream()
-                .filter(one -> Texts.shape(one).charAt(0) == kind)
+                .filter(one -> StringTokens.shape(one).charAt(0) == kind)
                 .toList();
         return similar.size() < 2 ? character(domain) : dice.of(similar);
     }
 
-    private String character(Domain domain) {
+    private String character(ArgumentDomain domain) {
         List<String> choices = dice.oneIn(SMALL) && !characters.isEmpty() ? characters : domain.alphabet();
         return choices.isEmpty() ? "a" : dice.of(choices);
     }

@@ -2,7 +2,7 @@ package gossipkit.grading.importer.suggest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.remote.sequence.Leniency;
+import gossipkit.grading.remote.sequence.OutputLeniency;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,9 +25,9 @@ class IgnoredOutputTest {
             strip().equalsIgnoreCase("x")       | a__b/c
             """)
     void outputIsComparedAsLenientlyAsByTheLabsTests(String call, String compared) {
-        List<Leniency> ignored = IgnoredOutput.in(List.of("output." + call + ";"));
+        List<OutputLeniency> ignored = IgnoredOutput.in(List.of("output." + call + ";"));
 
-        assertThat(Leniency.apply(ignored, " A  b \nc\t\n"))
+        assertThat(OutputLeniency.apply(ignored, " A  b \nc\t\n"))
                 .isEqualTo(compared.replace('_', ' ').replace('/', '\n'));
     }
 }

@@ -3,7 +3,7 @@ package gossipkit.grading.importer.suggest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -49,6 +49,6 @@ class JavaLiteralsTest {
     }
 
     private static String source(Object value) {
-        return JavaLiterals.of(Literals.of(value), value.getClass().getSimpleName());
+        return JavaLiterals.of(LiteralTerms.of(value), value.getClass().getSimpleName());
     }
 }

@@ -11,7 +11,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.LiteralTerms;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -34,7 +34,7 @@ class SequencesOfALabTest {
     private static final Term TOTAL = call("total()D");
     private static Lab lab;
     private static ReferenceTypes types;
-    private static Constants constants;
+    private static ReferenceConstants constants;
 
     @BeforeAll
     static void compile(@TempDir Path folder) throws Ungradable {
@@ -63,7 +63,7 @@ class SequencesOfALabTest {
         CompiledSubject reference =
                 new Subjects().compile(new SubjectSources("it", lab, new TreeMap<>(Map.of("Till.java", till))));
         types = new ReferenceTypes(reference);
-        constants = Constants.of(reference.classes().values());
+        constants = ReferenceConstants.of(reference.classes().values());
     }
 
     @Test
@@ -90,7 +90,7 @@ class SequencesOfALabTest {
     void repeatedCallsBecomeALoopAndADoubleGetsATolerance() {
         assertThat(body(
                         JunitVersion.FIVE,
-                        sequence(Literals.of(0.1 + 0.2), add(6), add(6), add(6), add(6), add(6), TOTAL)))
+                        sequence(LiteralTerms.of(0.1 + 0.2), add(6), add(6), add(6), add(6), add(6), TOTAL)))
                 .containsExactly(
                         "Till till = new Till();",
                         "for (int i = 0; i < 5; i++) {",
@@ -115,8 +115,9 @@ class SequencesOfALabTest {
         TaskCalls tasks = new TaskCalls();
         tasks.add("add-up", List.of(sequence(Term.ANY, add(5), TOTAL)));
         tasks.add("empty", List.of(sequence(Term.ANY, TOTAL)));
-        List<Input> tests = Stream.of(sequence(Literals.of(0.0), TOTAL), sequence(Literals.of(7.0), add(7), TOTAL))
-                .map(one -> new Input(one, Set.of(), Novelty.Distance.EDGE, 1, new BitSet()))
+        List<FuzzedInput> tests = Stream.of(
+                        sequence(LiteralTerms.of(0.0), TOTAL), sequence(LiteralTerms.of(7.0), add(7), TOTAL))
+                .map(one -> new FuzzedInput(one, Set.of(), InputNovelty.Distance.EDGE, 1, new BitSet()))
                 .toList();
 
         TestFiles files = new TestFiles(tests, lab, tasks, types, conventions(JunitVersion.FIVE));
@@ -132,9 +133,9 @@ class SequencesOfALabTest {
 
     private static List<Sequence> varied(long seed) {
         Sequence recorded = sequence(Term.ANY, add(5), TOTAL);
-        Examples examples = new Examples(List.of(recorded), types, conventions(JunitVersion.FIVE));
-        Dice dice = new Dice(seed);
-        ValueVariation values = new ValueVariation(dice, new Domains(examples, constants), constants, types);
+        RecordedCalls examples = new RecordedCalls(List.of(recorded), types, conventions(JunitVersion.FIVE));
+        RandomChoices dice = new RandomChoices(seed);
+        ValueVariation values = new ValueVariation(dice, new ArgumentDomains(examples, constants), constants, types);
         SequenceVariation variation = new SequenceVariation(dice, values, examples);
         return Stream.generate(() -> variation.vary(recorded, recorded))
                 .limit(500)
@@ -142,7 +143,7 @@ class SequencesOfALabTest {
     }
 
     private static List<String> body(JunitVersion junit, Sequence sequence) {
-        return new TestBody(sequence, new Imports("shop", junit, types), types, conventions(junit)).write();
+        return new TestBody(sequence, new TestImports("shop", junit, types), types, conventions(junit)).write();
     }
 
     private static TestConventions conventions(JunitVersion junit) {
@@ -158,7 +159,7 @@ class SequencesOfALabTest {
     }
 
     private static Term add(int cents) {
-        return call("add(I)V", Literals.of(cents));
+        return call("add(I)V", LiteralTerms.of(cents));
     }
 
     private static Term call(String method, Term... arguments) {

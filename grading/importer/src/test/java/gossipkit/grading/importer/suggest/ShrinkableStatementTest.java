@@ -1,6 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
-import static gossipkit.grading.importer.suggest.DomainTest.term;
+import static gossipkit.grading.importer.suggest.ArgumentDomainTest.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.remote.sequence.Term;

@@ -2,8 +2,8 @@ package gossipkit.grading.importer.suggest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.remote.sequence.Comparison;
-import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.SequenceComparison;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +34,10 @@ class SuggestionTest {
     }
 
     private static Suggestion answered(String answers) {
-        SortedMap<String, Comparison> all = new TreeMap<>();
+        SortedMap<String, SequenceComparison> all = new TreeMap<>();
         for (char answer : answers.toCharArray()) {
             Result result = Map.of('=', Result.SAME, '?', Result.UNKNOWN).getOrDefault(answer, Result.DIFFERENT);
-            all.put("s" + all.size(), new Comparison(result, 0, "returns " + answer));
+            all.put("s" + all.size(), new SequenceComparison(result, 0, "returns " + answer));
         }
         return new Suggestion("", 1, "returns 0", List.of(), new TreeMap<>(), all);
     }

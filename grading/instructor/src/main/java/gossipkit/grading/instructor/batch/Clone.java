@@ -3,17 +3,18 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseTerms;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.gradebook.handin.HandIns;
-import gossipkit.grading.gradebook.handin.Receipt;
+import gossipkit.grading.gradebook.handin.HandInReceipt;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A submission that is a git clone. A repository that cannot be read costs only its own grade. */
-record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, SharedCommits shared) {
+record Clone(
+        Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
 
     /** Returns what is to be graded. To date commits, the deadline must have a time zone. */
     Submission read(boolean atDeadline) {
@@ -27,7 +28,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             if (atDeadline || CloneFolder.isBare(submission)) {
                 return submission.withDefect(e.getMessage());
             }
-            handIns.add(submission.name(), Receipt.undated(e.getMessage()));
+            handIns.add(submission.name(), HandInReceipt.undated(e.getMessage()));
             return submission;
         } catch (IOException | RuntimeException e) {
             // One clone must not stop the batch.

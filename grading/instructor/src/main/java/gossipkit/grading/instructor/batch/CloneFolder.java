@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.PathOrder;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class CloneFolder {
      * Picks the lab's clone in a folder that holds only clones, such as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Among
      * several, picks the only clone named after the lab, or else the only clone with the lab's code.
      */
-    static Optional<Submission> inside(Submission one, String lab, GradedCode code) {
+    static Optional<Submission> inside(Submission one, String lab, GradedCodeHasher code) {
         if (!isFolder(one) || isClone(one)) {
             return Optional.empty();
         }
@@ -41,7 +41,7 @@ final class CloneFolder {
         }
         return only(clones, any -> true)
                 .or(() -> only(clones, clone -> clone.uploads().firstKey().endsWith("-" + lab)))
-                .or(() -> only(clones, clone -> !code.hashOf(clone).equals(GradedCode.NONE)));
+                .or(() -> only(clones, clone -> !code.hashOf(clone).equals(GradedCodeHasher.NONE)));
     }
 
     private static Optional<Submission> only(List<Submission> clones, Predicate<Submission> fits) {

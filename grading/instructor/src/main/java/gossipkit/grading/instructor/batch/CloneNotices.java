@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.handin.OtherVersion;
 import gossipkit.grading.gradebook.platform.PlatformDate;
@@ -29,7 +29,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
             if (git.isShallow() && graded.isByKit()) {
                 otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
-            Branches branches = new Branches(git, history, repository.shared());
+            CloneBranches branches = new CloneBranches(git, history, repository.shared());
             String hash = history.codeOf(graded);
             if (isLate && !isExplained) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
@@ -66,14 +66,14 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
 
     /** @param punctual the last on-time commit of each merged branch; the first in the list is graded */
     void checkAtDueTime(List<Commit> punctual) throws IOException {
-        String hash = punctual.isEmpty() ? GradedCode.NONE : history.codeOf(punctual.get(0));
+        String hash = punctual.isEmpty() ? GradedCodeHasher.NONE : history.codeOf(punctual.get(0));
         if (punctual.size() > 1) {
             notGraded(
                     punctual.get(1),
                     due.text(punctual.get(1))
                             + " is also on time, but is not graded: its branch was merged after the deadline");
         }
-        Branches branches = new Branches(git, history, repository.shared());
+        CloneBranches branches = new CloneBranches(git, history, repository.shared());
         Optional<Commit> newer = branches.newestOtherThan(hash, due.end())
                 .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent());
         if (newer.isPresent()) {
@@ -134,7 +134,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
     void uncommitted() {
         date(
                 "no commit has the code that is in the folder, so the time of the last commit's code counts",
-                HandIns.ENTER_DAYS);
+                HandInTracker.ENTER_DAYS);
     }
 
     void incomplete(UnusableException cause) {
@@ -190,12 +190,12 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
 
     private void replaced(Commit work, boolean isLate) throws IOException {
         String text = (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time";
-        Notice notice =
-                new Notice(Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandIns.OR_CONFIRM_DAYS);
+        Notice notice = new Notice(
+                Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandInTracker.OR_CONFIRM_DAYS);
         repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice, false));
     }
 
-    private void leftOut(Commit work, Branches branches) throws IOException {
+    private void leftOut(Commit work, CloneBranches branches) throws IOException {
         notGraded(
                 work,
                 "newer code is not graded: " + due.text(work) + " is "

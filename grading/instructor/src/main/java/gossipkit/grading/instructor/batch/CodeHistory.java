@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.archive.FileKinds;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.SourceTree;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,12 +28,12 @@ final class CodeHistory {
     private static final int WORK_PER_ARCHIVE = 10_000_000;
 
     private final GitHistory git;
-    private final GradedCode code;
+    private final GradedCodeHasher code;
     private final Map<ObjectId, String> hashByTree = new HashMap<>();
     private final Map<Commit, Commit> origins = new HashMap<>();
     private final Set<ObjectId> parsed = new HashSet<>();
 
-    CodeHistory(GitHistory git, GradedCode code) {
+    CodeHistory(GitHistory git, GradedCodeHasher code) {
         this.git = git;
         this.code = code;
     }
@@ -97,12 +97,12 @@ final class CodeHistory {
         for (Commit base : bases) {
             hashes.add(codeOf(base));
         }
-        return hashes.isEmpty() ? Set.of(GradedCode.NONE) : hashes;
+        return hashes.isEmpty() ? Set.of(GradedCodeHasher.NONE) : hashes;
     }
 
     /** Whether the commit has code that none of its parents has. */
     boolean changesCode(Commit commit) throws IOException {
-        return parentWithCodeOf(commit).isEmpty() && !codeOf(commit).equals(GradedCode.NONE);
+        return parentWithCodeOf(commit).isEmpty() && !codeOf(commit).equals(GradedCodeHasher.NONE);
     }
 
     /** Whether a source or an archive differs from that of each parent. Reads no file's content. */

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.Receipt;
+import gossipkit.grading.gradebook.handin.HandInReceipt;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.Instant;
@@ -62,7 +62,7 @@ final class CommitChoice {
                 : last;
         Optional<String> note = Optional.of("graded " + due.text(last)).filter(any -> atDeadline || skipsHead);
         Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
-        repository.handIns().add(submission.name(), new Receipt(time, false, note, Optional.empty()));
+        repository.handIns().add(submission.name(), new HandInReceipt(time, false, note, Optional.empty()));
         try {
             origin.check(
                     handIn,
@@ -140,6 +140,6 @@ final class CommitChoice {
                 .handIns()
                 .add(
                         submission.name(),
-                        new Receipt(Optional.of(due.local(commit.time())), false, Optional.of(note), remedy));
+                        new HandInReceipt(Optional.of(due.local(commit.time())), false, Optional.of(note), remedy));
     }
 }

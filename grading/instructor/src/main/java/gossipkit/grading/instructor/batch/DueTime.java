@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.platform.PlatformDate;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
 
     long lateDays(Instant time) {
         return lastMinute
-                .map(due -> policy().daysOf(HandIns.delay(due, local(time))))
+                .map(due -> policy().daysOf(HandInTracker.delay(due, local(time))))
                 .orElse(0L);
     }
 

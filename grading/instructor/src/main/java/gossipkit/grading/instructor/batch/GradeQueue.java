@@ -168,8 +168,8 @@ public final class GradeQueue implements AutoCloseable {
     }
 
     /** Repeats statements while the server is away. */
-    public Retry retry(Consumer<String> notices) {
-        return new Retry(address, Retry.OUTAGE_MAX, notices);
+    public QueueRetry retry(Consumer<String> notices) {
+        return new QueueRetry(address, QueueRetry.OUTAGE_MAX, notices);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.Checksummed;
+import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -89,7 +89,7 @@ final class GradeStore {
 
     /** Keeps it for later calls. */
     void keep(GradeKey key, JobResult graded) {
-        files.write(key.fileName(), Checksummed.write(key.fileName(), graded.asRecord()));
+        files.write(key.fileName(), ChecksummedJson.write(key.fileName(), graded.asRecord()));
     }
 
     private Consumer<String> regrading(Job job) {
@@ -101,7 +101,7 @@ final class GradeStore {
         try {
             Optional<T> kept = Files.size(file) > BYTES_MAX
                     ? Optional.empty()
-                    : Checksummed.read(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8), kind);
+                    : ChecksummedJson.read(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8), kind);
             if (kept.isEmpty()) {
                 problems.accept(file + " is damaged or was edited");
             }

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.Checksummed;
+import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.Ungradable;
 import java.sql.SQLException;
@@ -36,7 +36,7 @@ final class GradeTable {
 
     /** Sets down a report. */
     void graded(GradeKey key, JobResult graded, String by) throws SQLException {
-        insert(key, Checksummed.write(key.fileName(), graded.asRecord()), null, by);
+        insert(key, ChecksummedJson.write(key.fileName(), graded.asRecord()), null, by);
     }
 
     /** Sets down that nobody could grade it. */
@@ -49,7 +49,7 @@ final class GradeTable {
      *
      * @param jobs of one kind, suite, seed and isolation
      */
-    void forgetUnusable(Map<GradeKey, Job> jobs, Pipeline answers) throws SQLException {
+    void forgetUnusable(Map<GradeKey, Job> jobs, BatchPipeline answers) throws SQLException {
         List<GradeKey> unusable = new ArrayList<>();
         forEachRow(jobs, row -> {
             if (row.graded().isEmpty()) {
@@ -70,7 +70,7 @@ final class GradeTable {
      *
      * @param jobs of one kind, suite, seed and isolation; loses those that are done
      */
-    void collect(Map<GradeKey, Job> jobs, Pipeline answers) throws SQLException {
+    void collect(Map<GradeKey, Job> jobs, BatchPipeline answers) throws SQLException {
         forEachRow(jobs, row -> {
             Job job = jobs.remove(row.key());
             if (row.graded().isPresent()) {
@@ -96,7 +96,7 @@ final class GradeTable {
         for (List<String> row : execute(FIND, keys)) {
             GradeKey key = new GradeKey(row.get(0), any.suite(), any.seed(), any.isolation());
             Optional<JobResult> graded =
-                    Optional.ofNullable(row.get(1)).flatMap(line -> Checksummed.read(key.fileName(), line, type));
+                    Optional.ofNullable(row.get(1)).flatMap(line -> ChecksummedJson.read(key.fileName(), line, type));
             action.accept(new Row(key, graded, Optional.ofNullable(row.get(2))));
         }
     }

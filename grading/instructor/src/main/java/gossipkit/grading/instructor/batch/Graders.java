@@ -14,5 +14,5 @@ public interface Graders {
      * @param answers takes the results, from any thread
      * @throws StoppedException if this process is ending
      */
-    void grade(List<Job> jobs, Pipeline answers);
+    void grade(List<Job> jobs, BatchPipeline answers);
 }

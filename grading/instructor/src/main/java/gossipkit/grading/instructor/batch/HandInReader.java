@@ -3,12 +3,12 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.handin.Download;
-import gossipkit.grading.gradebook.handin.HandIns;
-import gossipkit.grading.gradebook.handin.Receipt;
+import gossipkit.grading.gradebook.handin.HandInReceipt;
+import gossipkit.grading.gradebook.handin.HandInTracker;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *
  * @param atDeadline whether a clone is graded as it was at its due time
  */
-public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpacked) {
+public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacker unpacked) {
 
     /**
      * Tells the gradebook when each submission was handed in, and returns what is to be graded.
@@ -33,14 +33,14 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
      * @throws UsageError if a deadline with a time zone is needed and missing
      */
     public Submissions read(Submissions found, Gradebook gradebook) {
-        HandIns handIns = gradebook.handIns();
+        HandInTracker handIns = gradebook.handIns();
         boolean classes = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
         boolean tests = !classes || gradebook.scheme().hasTestsPart();
         List<Submission> all = found.all().stream()
                 .map(one -> (atDeadline || !lacksZone())
                                 && found.download().latestOf(one.name()).isEmpty()
                                 && unpacked.damageIn(one).isEmpty()
-                        ? CloneFolder.inside(one, order.lab().id(), new GradedCode(order.lab(), classes, tests))
+                        ? CloneFolder.inside(one, order.lab().id(), new GradedCodeHasher(order.lab(), classes, tests))
                                 .orElse(one)
                         : one)
                 .toList();
@@ -51,7 +51,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         SharedCommits shared = new SharedCommits(all);
         List<Submission> graded = new ArrayList<>();
         for (Submission one : all) {
-            GradedCode code = new GradedCode(order.lab(), classes, tests);
+            GradedCodeHasher code = new GradedCodeHasher(order.lab(), classes, tests);
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
                     .orElseGet(() -> read(one, found.download(), code, handIns, shared));
@@ -64,7 +64,12 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         return new Submissions(graded, found.download());
     }
 
-    private Submission read(Submission one, Download download, GradedCode code, HandIns handIns, SharedCommits shared) {
+    private Submission read(
+            Submission one,
+            SubmissionDownload download,
+            GradedCodeHasher code,
+            HandInTracker handIns,
+            SharedCommits shared) {
         SortedMap<LocalDateTime, Map<String, Path>> attempts =
                 download.attempts().getOrDefault(one.name(), new TreeMap<>());
         // An upload may hold a repository, but it was handed in when the platform got it.
@@ -74,7 +79,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
             return new Clone(one, order.lab().terms(), code, handIns, shared).read(atDeadline);
         }
         if (atDeadline && !isUpload) {
-            handIns.add(one.name(), Receipt.undated("this is no git clone, so it is graded as it is"));
+            handIns.add(one.name(), HandInReceipt.undated("this is no git clone, so it is graded as it is"));
         }
         if (attempts.isEmpty()) {
             handIns.compareWithRecord(one.name(), () -> code.hashOf(one));
@@ -82,7 +87,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
             String hash = code.hashOf(one);
             for (LocalDateTime time : attempts.headMap(attempts.lastKey()).keySet()) {
                 String earlier = code.hashOf(one.withUploads(attempts.get(time)));
-                if (earlier.equals(GradedCode.NONE)) {
+                if (earlier.equals(GradedCodeHasher.NONE)) {
                     continue;
                 }
                 if (earlier.equals(hash)) {

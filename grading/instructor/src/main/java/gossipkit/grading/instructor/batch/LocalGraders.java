@@ -52,7 +52,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     }
 
     @Override
-    public void grade(List<Job> jobs, Pipeline answers) {
+    public void grade(List<Job> jobs, BatchPipeline answers) {
         WorkerPool.inParallel(size, jobs, job -> {
             try {
                 SeededRequest request = new SeededRequest(job.request(), job.seed(), answers.findReusable(job));

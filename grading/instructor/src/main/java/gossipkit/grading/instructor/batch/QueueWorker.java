@@ -53,7 +53,7 @@ public final class QueueWorker implements AutoCloseable {
 
     private final GradeQueue queue;
     private final GradeTable grades;
-    private final Retry retry;
+    private final QueueRetry retry;
     private final LocalGraders pool;
     private final String name = new SchedulerName.Hostname().getName() + ":"
             + ProcessHandle.current().pid();

@@ -42,10 +42,10 @@ public final class QueuedGraders implements Graders {
      */
     @Override
     @SuppressWarnings("try")
-    public void grade(List<Job> wanted, Pipeline answers) {
+    public void grade(List<Job> wanted, BatchPipeline answers) {
         Map<GradeKey, Job> open = new LinkedHashMap<>();
         wanted.forEach(job -> open.put(job.key(), job));
-        Retry retry = queue.retry(answers::notice);
+        QueueRetry retry = queue.retry(answers::notice);
         try (ShutdownHook end = new ShutdownHook(interrupted)) {
             retry.run(() -> grades.forgetUnusable(open, answers));
             retry.run(() -> grades.collect(open, answers));
@@ -55,14 +55,14 @@ public final class QueuedGraders implements Graders {
                 answers.notice(waiting(open.size(), any.seed(), any.kind().lab().java()));
             }
             while (!open.isEmpty()) {
-                Retry.pause();
+                QueueRetry.pause();
                 retry.run(() -> grades.collect(open, answers));
             }
         }
     }
 
     /** Leaves jobs in the queue; one that is there already, for this batch or another, stays the only one. */
-    private void leaveAll(Map<GradeKey, Job> open, Pipeline answers) {
+    private void leaveAll(Map<GradeKey, Job> open, BatchPipeline answers) {
         // Long due, in this order, whatever the clocks of the machines say.
         Instant due = Instant.EPOCH;
         for (Job job : List.copyOf(open.values())) {

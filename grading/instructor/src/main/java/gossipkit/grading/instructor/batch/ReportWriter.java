@@ -26,7 +26,7 @@ import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.cohort.ClassReport;
 import gossipkit.grading.instructor.cohort.ClassReport.Setting;
-import gossipkit.grading.instructor.cohort.ClassSchema;
+import gossipkit.grading.instructor.cohort.CohortReportSchema;
 import gossipkit.grading.instructor.cohort.Entry;
 import gossipkit.grading.instructor.cohort.Gathering;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
@@ -44,7 +44,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the reports on learners' classes, {@code grades.csv} and the class report. */
-public final class ReportWriter implements Pipeline.ScoredReports {
+public final class ReportWriter implements BatchPipeline.ScoredReports {
 
     /** Finds the mutants that submissions are compared with. */
     @FunctionalInterface
@@ -72,7 +72,7 @@ public final class ReportWriter implements Pipeline.ScoredReports {
     private final OptionalSteps optionalSteps;
     private final Course course;
     private final Mistakes mistakes;
-    private final ClassSchema schema;
+    private final CohortReportSchema schema;
     private final Optional<String> starterHash;
     private final Map<String, String> notBegun = new ConcurrentHashMap<>();
     private final GradesCsv grades = new GradesCsv();
@@ -87,7 +87,12 @@ public final class ReportWriter implements Pipeline.ScoredReports {
      * @param mistakes not asked if no submission fails a check
      */
     public ReportWriter(
-            BatchOrder order, Course course, Subjects subjects, Grader grader, Mistakes mistakes, ClassSchema schema) {
+            BatchOrder order,
+            Course course,
+            Subjects subjects,
+            Grader grader,
+            Mistakes mistakes,
+            CohortReportSchema schema) {
         this.order = order;
         this.course = course;
         this.gradebook = course.gradebook();

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.platform.Roster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param all sorted by name
  */
-public record Submissions(List<Submission> all, Download download) {
+public record Submissions(List<Submission> all, SubmissionDownload download) {
 
     /**
      * @param folder where the submissions lie
@@ -37,7 +37,7 @@ public record Submissions(List<Submission> all, Download download) {
                     + "\": name the folder that holds the submissions. Only the DIR of batch may be a zip");
         }
         requireOutside(folder, out);
-        Download download = Download.in(folder, roster);
+        SubmissionDownload download = SubmissionDownload.in(folder, roster);
         if (download.uploads().isEmpty()) {
             throw new UsageError("there are no submissions in " + folder + ": no folder, zip or .java file");
         }
@@ -51,13 +51,14 @@ public record Submissions(List<Submission> all, Download download) {
      */
     public static Submission single(String subject) {
         if (SubjectFinder.isOfKit(subject)) {
-            return named(Download.ofEntry(Path.of(subject.replace(':', '-')))).get(0);
+            return named(SubmissionDownload.ofEntry(Path.of(subject.replace(':', '-'))))
+                    .get(0);
         }
         Path path = Path.of(subject).toAbsolutePath().normalize();
         if (Files.notExists(path) || path.getFileName() == null) {
             throw new UsageError("no submission \"" + subject + "\": name a folder, zip or .java file");
         }
-        return named(Download.ofEntry(path)).get(0);
+        return named(SubmissionDownload.ofEntry(path)).get(0);
     }
 
     /** @throws UsageError if the folder for reports is among the submissions */
@@ -68,7 +69,7 @@ public record Submissions(List<Submission> all, Download download) {
         }
     }
 
-    private static List<Submission> named(Download download) {
+    private static List<Submission> named(SubmissionDownload download) {
         return download.submissions().stream()
                 .map(one -> CloneFolder.isBare(one)
                         ? one.withDefect("the repository has no working tree: clone it with git's default options")

@@ -7,21 +7,21 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.gradebook.handin.SubmittedLab;
+import gossipkit.grading.gradebook.handin.SubmittedLabDetector;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.DownloadUnpacker;
 import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.LocalGraders;
-import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.ReportWriter;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.batch.Unpacked;
-import gossipkit.grading.instructor.cohort.ClassSchema;
+import gossipkit.grading.instructor.cohort.CohortReportSchema;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.instructor.compat.EarlierQueue;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
@@ -113,12 +113,12 @@ final class BatchCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        try (Unpacked unpacked = new Unpacked()) {
+        try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             return grade(unpacked.folderOf(folder), unpacked);
         }
     }
 
-    private ExitStatus grade(Path handedIn, Unpacked unpacked) {
+    private ExitStatus grade(Path handedIn, DownloadUnpacker unpacked) {
 
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
@@ -129,7 +129,7 @@ final class BatchCommand extends Subcommand {
         boolean ofTests = tests || graded.isTestsOnly();
         BatchRun.requireOwnFolder(out(), ofTests);
         CourseGuard.require(equipment.kit(), graded);
-        KeptTerms kept = course.terms(out(), graded, terminal::notice);
+        KeptOptions kept = course.terms(out(), graded, terminal::notice);
         BatchOrder order = order(kept, graded);
         // A wrong file is reported before anything slow begins.
         GradebookOptions.Opened opened = course.open(
@@ -185,7 +185,7 @@ final class BatchCommand extends Subcommand {
     }
 
     private ReportWriter codeReports(BatchOrder order, Course known) {
-        ClassSchema format = ClassSchema.choose(schema, order.out(), terminal::notice);
+        CohortReportSchema format = CohortReportSchema.choose(schema, order.out(), terminal::notice);
         ReportWriter.Mistakes mistakes = (failures, beforeGrading) -> mistakes(order, failures, beforeGrading);
         return new ReportWriter(order, known, equipment.subjects(), equipment.grader(order.lab()), mistakes, format);
     }
@@ -205,7 +205,7 @@ final class BatchCommand extends Subcommand {
         }
     }
 
-    private BatchOrder order(KeptTerms kept, Lab graded) {
+    private BatchOrder order(KeptOptions kept, Lab graded) {
         return new BatchOrder(
                 graded,
                 folder,
@@ -218,12 +218,12 @@ final class BatchCommand extends Subcommand {
     }
 
     private Lab lab(Path handedIn) {
-        SubmittedLab submitted =
-                new SubmittedLab(Submissions.in(handedIn, out()).all(), tests);
+        SubmittedLabDetector submitted =
+                new SubmittedLabDetector(Submissions.in(handedIn, out()).all(), tests);
         return lab.isGiven() ? submitted.confirm(lab.one()) : submitted.find();
     }
 
-    private void gradeHere(List<Job> jobs, Pipeline answers, int count) {
+    private void gradeHere(List<Job> jobs, BatchPipeline answers, int count) {
         String mode = BatchWorkerCommand.mode(isolation);
         try (LocalGraders pool = BatchWorkerCommand.pool(mode, isolation.unsafe(), count, this::tellOfInterruption)) {
             pool.grade(jobs, answers);
@@ -247,7 +247,8 @@ final class BatchCommand extends Subcommand {
         if (last == null) {
             throw new UsageError("there is no folder beside " + folder + ": name a folder for the results with --out");
         }
-        String name = Unpacked.isZip(folder) ? last.toString().replaceFirst("(?i)\\.zip$", "") : last.toString();
+        String name =
+                DownloadUnpacker.isZip(folder) ? last.toString().replaceFirst("(?i)\\.zip$", "") : last.toString();
         return folder.resolve("..")
                 .resolve(name + (tests ? TESTS_OUT_SUFFIX : OUT_SUFFIX))
                 .normalize();

@@ -11,9 +11,9 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
-import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.TestsClassReport;
 import gossipkit.grading.instructor.exam.TestsReports;
@@ -77,7 +77,7 @@ final class BatchRun {
         boolean othersGraded = gradeOtherVersions(tests, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions' tests");
-                Pipeline pipeline = pipeline(tests, line)) {
+                BatchPipeline pipeline = pipeline(tests, line)) {
             result = pipeline.run(submissions.all(), graders);
         }
         terminal.println("tests graded now: " + result.gradedNow());
@@ -91,11 +91,11 @@ final class BatchRun {
     }
 
     /** Grades what has no grade yet, and writes all results. */
-    ExitStatus grade(Pipeline.ScoredReports reports, Graders graders) {
+    ExitStatus grade(BatchPipeline.ScoredReports reports, Graders graders) {
         boolean othersGraded = gradeOtherVersions(reports, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions");
-                Pipeline pipeline = pipeline(reports, line)) {
+                BatchPipeline pipeline = pipeline(reports, line)) {
             result = pipeline.run(submissions.all(), graders);
             pipeline.finish(submissions.all());
         }
@@ -108,14 +108,14 @@ final class BatchRun {
     }
 
     /** Grades the other commits that notices name. Returns false if the grader itself failed on any. */
-    private boolean gradeOtherVersions(Pipeline.ScoredReports reports, Graders graders) {
+    private boolean gradeOtherVersions(BatchPipeline.ScoredReports reports, Graders graders) {
         List<Submission> others = gradebook.handIns().otherCode();
         if (others.isEmpty()) {
             return true;
         }
         BatchResult result;
         try (ProgressLine line = terminal.progress("other commits");
-                Pipeline pipeline = pipeline(new OtherVersionScores(reports, gradebook), line)) {
+                BatchPipeline pipeline = pipeline(new OtherVersionScores(reports, gradebook), line)) {
             result = pipeline.run(others, graders);
         }
         if (result.faults() > 0) {
@@ -128,14 +128,14 @@ final class BatchRun {
         return submissions + (submissions == 1 ? " submission" : " submissions");
     }
 
-    private Pipeline pipeline(Pipeline.Reports reports, ProgressLine line) {
+    private BatchPipeline pipeline(BatchPipeline.Reports reports, ProgressLine line) {
         // The other commits and the submissions share a cache, so both runs would say the same about it.
         Consumer<String> notices = text -> {
             if (reports instanceof OtherVersionScores ? toldForOthers.add(text) : !toldForOthers.contains(text)) {
                 terminal.notice(text);
             }
         };
-        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), notices);
+        return new BatchPipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), notices);
     }
 
     private void show(BatchResult result) {

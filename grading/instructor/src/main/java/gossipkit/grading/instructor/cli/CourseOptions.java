@@ -12,9 +12,9 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.DownloadUnpacker;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.cohort.Comments;
 import gossipkit.grading.instructor.cohort.OptionalSteps;
 import gossipkit.grading.instructor.cohort.SharedMistake;
@@ -72,12 +72,12 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    KeptTerms terms(Path out, Lab lab, Consumer<String> notices) {
+    KeptOptions terms(Path out, Lab lab, Consumer<String> notices) {
         return gradebook.terms(out, lab, notices);
     }
 
     GradebookOptions.Opened open(
-            BatchOrder order, MarkingScheme.Work work, KeptTerms kept, Path folder, Unpacked unpacked) {
+            BatchOrder order, MarkingScheme.Work work, KeptOptions kept, Path folder, DownloadUnpacker unpacked) {
         HandInReader reader = new HandInReader(order, kept.flag("at-deadline", atDeadline), unpacked);
         return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));
     }

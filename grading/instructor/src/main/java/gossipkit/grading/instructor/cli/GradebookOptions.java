@@ -11,13 +11,13 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.ExportRecord;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.ImportFile;
-import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
-import gossipkit.grading.gradebook.table.Words;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
@@ -92,8 +92,8 @@ final class GradebookOptions {
     private List<String> forgotten = new ArrayList<>();
 
     /** What that results folder keeps, less what this run drops. */
-    KeptTerms terms(Path out, Lab lab, Consumer<String> notices) {
-        KeptTerms kept = new KeptTerms(out, lab, notices);
+    KeptOptions terms(Path out, Lab lab, Consumer<String> notices) {
+        KeptOptions kept = new KeptOptions(out, lab, notices);
         forgotten.forEach(kept::forget);
         return kept;
     }
@@ -103,7 +103,7 @@ final class GradebookOptions {
      *
      * @param gradebook has the adjustments, and no marks yet
      */
-    record Opened(Submissions submissions, Gradebook gradebook, KeptTerms terms, ExportRecord exported) {
+    record Opened(Submissions submissions, Gradebook gradebook, KeptOptions terms, ExportRecord exported) {
 
         /** Saves the options and a migrated record before grading begins, so that an interrupted run loses neither. */
         void keep() {
@@ -128,7 +128,7 @@ final class GradebookOptions {
      * @param handIns empty if git clones are read like any folder
      * @throws UsageError if the folder or one of the files is wrong
      */
-    Opened open(Lab lab, Work work, Path folder, KeptTerms kept, Optional<HandInReader> handIns) {
+    Opened open(Lab lab, Work work, Path folder, KeptOptions kept, Optional<HandInReader> handIns) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
@@ -181,7 +181,7 @@ final class GradebookOptions {
     }
 
     /** A course holds code, so the kit loads only one that the user names. */
-    private static void requireCourse(KeptTerms kept) {
+    private static void requireCourse(KeptOptions kept) {
         Optional<String> before = kept.omitted("course", ActiveCourse.folder().map(CourseFolder::root));
         if (before.isPresent()) {
             throw new UsageError("the marks in " + kept.out() + " follow a course: add --course " + before.get()
@@ -189,7 +189,7 @@ final class GradebookOptions {
         }
     }
 
-    private LatePolicy latePolicy(CourseTerms course, KeptTerms kept) {
+    private LatePolicy latePolicy(CourseTerms course, KeptOptions kept) {
         Optional<Double> cost = kept.value("late-cost", lateCost, Double::valueOf);
         if (cost.isPresent() && !(cost.get() >= 0 && cost.get() <= 100)) {
             throw new UsageError("--late-cost must be from 0 to 100: " + cost.get());
@@ -198,7 +198,7 @@ final class GradebookOptions {
         return cost.map(BigDecimal::valueOf).map(policy::costing).orElse(policy);
     }
 
-    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
+    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptOptions kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
         days.ifPresent(
@@ -211,20 +211,20 @@ final class GradebookOptions {
         }
     }
 
-    private static List<String> noteColumns(Table table, KeptTerms kept) {
-        List<String> before = Words.of(kept.text(KeptTerms.NOTES).orElse(""));
+    private static List<String> noteColumns(Table table, KeptOptions kept) {
+        List<String> before = NormalizedWords.of(kept.text(KeptOptions.NOTES).orElse(""));
         Map<String, String> notes = Adjustments.notesIn(table, before);
         if (!before.isEmpty()) {
-            kept.put(KeptTerms.NOTES, String.join("\n", notes.keySet()));
+            kept.put(KeptOptions.NOTES, String.join("\n", notes.keySet()));
         }
         notes.forEach((name, header) -> kept.warn(table.source() + ": the column \"" + header
                 + "\" stays a note, as in the release that began this folder. To make it count, remove the line \""
-                + name + "\" from " + kept.fileOf(KeptTerms.NOTES) + ". With --forget notes, all columns count"));
+                + name + "\" from " + kept.fileOf(KeptOptions.NOTES) + ". With --forget notes, all columns count"));
         return List.copyOf(notes.keySet());
     }
 
     /** Returns whether an option or the course asks for late days to be counted. */
-    private boolean countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept) {
+    private boolean countLateDays(HandInTracker handIns, CourseTerms course, KeptOptions kept) {
         if (kept.flag("late-from-roster", lateFromRoster)) {
             handIns.countLateDays(Optional.empty());
             return true;

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.FileErrors;
-import gossipkit.grading.core.base.OwnerOnly;
+import gossipkit.grading.core.base.OwnerOnlyPermissions;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -41,7 +41,7 @@ final class HiddenSeedCommand extends Subcommand {
 
     private void write(String secret) {
         try {
-            Files.writeString(Files.createFile(out, OwnerOnly.file()), secret + "\n");
+            Files.writeString(Files.createFile(out, OwnerOnlyPermissions.file()), secret + "\n");
         } catch (FileAlreadyExistsException e) {
             throw new UsageError(
                     out + " exists already. Grades may depend on its hidden seed: keep it, or name another file", e);

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 final class LastRun {
 
     private final Lab lab;
-    private final KeptTerms kept;
+    private final KeptOptions kept;
     private final Optional<MarkRecord> marks;
     private boolean hadUnsavedTables;
 
     /** Also adds to {@code kept} the options that an earlier release used, but did not save. */
-    LastRun(Lab lab, KeptTerms kept) {
+    LastRun(Lab lab, KeptOptions kept) {
         this.lab = lab;
         this.kept = kept;
         this.marks = MarkRecord.read(kept.out(), kept::tell)
@@ -55,7 +55,7 @@ final class LastRun {
     }
 
     private void inheritOptions(EarlierResults earlier) {
-        kept.inherit(KeptTerms.NOTES, String.join("\n", Adjustments.FORMER_NOTES));
+        kept.inherit(KeptOptions.NOTES, String.join("\n", Adjustments.FORMER_NOTES));
         earlier.seed().filter(seed -> !seed.equals("1")).ifPresent(seed -> kept.inherit("seed", seed));
         if (ActiveCourse.folder().isEmpty() && earlier.suggestCourse()) {
             kept.warn("the last run seems to have had --course, and this one has not: give it again");

@@ -10,7 +10,7 @@ import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.MistakeSearch;
+import gossipkit.grading.instructor.batch.MutantFailureSearch;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
 import gossipkit.grading.mutation.MutantRun;
@@ -40,7 +40,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
                         .filter(id -> named.contains(names.getOrDefault(id, id)))
                         .toList())
                 .toList();
-        Map<KnownMutant, List<String>> failed = new MistakeSearch(
+        Map<KnownMutant, List<String>> failed = new MutantFailureSearch(
                         mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
                 .find(byIds, order.lab().terms(), progress, beforeGrading);
         failed.replaceAll((mutant, checks) ->

@@ -7,17 +7,17 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
-import gossipkit.grading.instructor.batch.Pipeline;
 import java.util.Optional;
 
 /**
  * Enters the scores of learners' other commits into the gradebook, which compares them with the graded ones. These
  * commits get no report, and do not count in the cohort's statistics.
  */
-record OtherVersionScores(Pipeline.ScoredReports reports, Gradebook gradebook) implements Pipeline.Reports {
+record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebook) implements BatchPipeline.Reports {
 
     @Override
     public JobKind kind() {

@@ -10,7 +10,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.importer.suggest.Cohort;
+import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.instructor.review.LabStandard;
 import gossipkit.grading.mutation.ExclusionProblem;
 import gossipkit.grading.mutation.PitLookup;
@@ -105,7 +105,7 @@ final class ReportCommand extends Subcommand {
         List<KnownMutant> mutants = new KnownMutants(kit).list();
         PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         InstructorFolder folder = new InstructorFolder(out);
-        Cohort cohort;
+        ComparedSubmissions cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {
             cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress, terminal::notice);
         }
@@ -157,7 +157,7 @@ final class ReportCommand extends Subcommand {
         return out.resolve(labs == 1 ? "report.html" : InstructorFolder.INDEX);
     }
 
-    private InstructorReport withSuggestions(InstructorReport report, Cohort cohort) {
+    private InstructorReport withSuggestions(InstructorReport report, ComparedSubmissions cohort) {
         if (!suggest.appliesTo(report.lab())) {
             terminal.println(
                     "  no suggested tests: the checks of this lab are generated already. --suggest is for imported labs");

@@ -11,14 +11,14 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.gradebook.handin.SubmittedLab;
-import gossipkit.grading.importer.suggest.Cohort;
+import gossipkit.grading.gradebook.handin.SubmittedLabDetector;
+import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.FullMarks;
+import gossipkit.grading.instructor.batch.BatchPipeline;
+import gossipkit.grading.instructor.batch.DownloadUnpacker;
+import gossipkit.grading.instructor.batch.FullMarksCollector;
 import gossipkit.grading.instructor.batch.LocalGraders;
-import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.mutation.SuggestedTests;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class SuggestOptions {
             throw new UsageError("--submissions is for suggested tests: add --suggest");
         } else if (labs.stream().filter(Lab::isImported).count() > 1) {
             throw new UsageError("--submissions holds the submissions for one lab: name it with --lab");
-        } else if (!Files.isDirectory(submissions) && !Unpacked.isZip(submissions)) {
+        } else if (!Files.isDirectory(submissions) && !DownloadUnpacker.isZip(submissions)) {
             throw new UsageError("no folder or zip \"" + submissions
                     + "\": give --submissions the folder that holds the submissions");
         }
@@ -72,30 +72,30 @@ final class SuggestOptions {
     }
 
     /** Grades {@code --submissions} for the imported lab, and returns the submissions with full marks. */
-    Cohort cohort(
+    ComparedSubmissions cohort(
             List<Lab> labs, Equipment equipment, Path out, long seed, Progress progress, Consumer<String> notices) {
         Optional<Lab> lab = labs.stream().filter(Lab::isImported).findFirst();
         if (submissions == null || lab.isEmpty()) {
-            return Cohort.NONE;
+            return ComparedSubmissions.NONE;
         }
-        try (Unpacked unpacked = new Unpacked()) {
+        try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             List<Submission> all =
                     Submissions.in(unpacked.folderOf(submissions), out).all();
-            new SubmittedLab(all, false).confirm(lab.get());
+            new SubmittedLabDetector(all, false).confirm(lab.get());
             // Grades show hidden checks, and a report's folder is often shared.
             Path grades = UserCache.writable(UserCache.folder().resolve("suggest"))
                     .resolve(new Sha256().add(out.toAbsolutePath().toString()).hex());
             BatchOrder order =
                     new BatchOrder(lab.get(), submissions, grades, Seed.of(seed), "process", 0, false, false);
-            FullMarks fullMarks = new FullMarks(lab.get());
+            FullMarksCollector fullMarks = new FullMarksCollector(lab.get());
             int cores = Runtime.getRuntime().availableProcessors();
             try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true);
-                    Pipeline batch =
-                            new Pipeline(order, fullMarks, now -> progress.ended(now.done(), now.total()), notices);
+                    BatchPipeline batch = new BatchPipeline(
+                            order, fullMarks, now -> progress.ended(now.done(), now.total()), notices);
                     LocalGraders pool = BatchWorkerCommand.pool(order.isolation(), unsafe, cores, () -> {})) {
                 batch.run(all, pool);
                 SortedMap<String, CompiledSubject> classes = fullMarks.compile(sandbox);
-                return new Cohort(classes, all.size() - classes.size());
+                return new ComparedSubmissions(classes, all.size() - classes.size());
             }
         }
     }

@@ -49,7 +49,7 @@ public record ClassReport(
         List<RuleStanding> rules,
         List<MutantStanding> mutants,
         Optional<String> withoutMutants,
-        Similarity similarity,
+        SourceSimilarity similarity,
         List<Row> rows) {
 
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
@@ -119,7 +119,7 @@ public record ClassReport(
                 RuleStanding.of(graded, gathering.examples()),
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),
-                Similarity.of(entries, gathering.known()),
+                SourceSimilarity.of(entries, gathering.known()),
                 rows);
     }
 

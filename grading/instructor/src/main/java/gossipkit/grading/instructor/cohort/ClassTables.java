@@ -19,7 +19,7 @@ final class ClassTables {
     private ClassTables() {}
 
     /** The content of each file by its name. */
-    static Map<String, String> of(ClassReport report, ClassSchema schema) {
+    static Map<String, String> of(ClassReport report, CohortReportSchema schema) {
         Map<String, String> files = new TreeMap<>();
         files.put("scores.csv", scores(report.scores()));
         files.put("histogram.csv", histogram(report.scores()));
@@ -29,7 +29,7 @@ final class ClassTables {
         files.put("mutants.csv", mutants(report));
         files.put(
                 "similar.csv",
-                schema == ClassSchema.FIRST ? SimilarPairs.of(report).csv() : similar(report));
+                schema == CohortReportSchema.FIRST ? SimilarPairs.of(report).csv() : similar(report));
         files.put("submissions.csv", submissions(report, schema));
         files.put("times.csv", times(report));
         return files;
@@ -101,10 +101,10 @@ final class ClassTables {
                 CsvLine.texts(others));
     }
 
-    private static String submissions(ClassReport report, ClassSchema schema) {
+    private static String submissions(ClassReport report, CohortReportSchema schema) {
         List<String> header = new ArrayList<>(List.of("name", "score", "bonus", "verdict", "passed", "failed"));
         header.addAll(
-                schema == ClassSchema.FIRST
+                schema == CohortReportSchema.FIRST
                         ? List.of("exactly like", "nearly like", "failed checks")
                         : List.of(
                                 "same checks as",

@@ -4,9 +4,9 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.table.Column;
-import gossipkit.grading.gradebook.table.Layout;
-import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.TableLayout;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +27,7 @@ public record Comments(SortedMap<String, String> byMistake) {
     private static final Column COMMENT = Column.sentence("comment", "Comments", "Feedback", "Text", "Note");
 
     /** What {@link #of} reads. */
-    public static final Layout LAYOUT = Layout.of(List.of(CHECK), COMMENT);
+    public static final TableLayout LAYOUT = TableLayout.of(List.of(CHECK), COMMENT);
 
     /**
      * @param keys see {@link SharedMistake#possibleKeys}
@@ -37,7 +37,7 @@ public record Comments(SortedMap<String, String> byMistake) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
         SortedMap<String, String> comments = new TreeMap<>();
-        for (Row row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
+        for (InputRow row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
             String typed = SharedMistake.withoutAnswer(row.cell(check));
             String answer = row.cell(check).substring(typed.length());
             String id = keys.stream()

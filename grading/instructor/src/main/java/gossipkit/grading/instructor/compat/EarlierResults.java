@@ -10,7 +10,7 @@ import gossipkit.grading.gradebook.MarkFactor;
 import gossipkit.grading.gradebook.MarkRecord;
 import gossipkit.grading.gradebook.RecordedMark;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
-import gossipkit.grading.gradebook.table.Numbers;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,7 +123,9 @@ public final class EarlierResults {
 
     /** A spreadsheet may have saved 90.0 as 90. */
     private static String points(String cell) {
-        return Numbers.parse(cell).map(number -> Points.of(number).toString()).orElse("");
+        return CellNumbers.parse(cell)
+                .map(number -> Points.of(number).toString())
+                .orElse("");
     }
 
     private JsonNode reportOf(List<String> grade) {

@@ -50,7 +50,7 @@ public record Bug(KnownMutant mutant, String source) {
         List<Bug> bugs = new ArrayList<>();
         for (KnownMutant mutant : KnownMutants.forOwnTests(lab, mutants.list())) {
             SubjectSources sources = Ungradable.orFault(() -> mutants.sources(mutant));
-            bugs.add(new Bug(mutant, OneFile.of(sources.base())));
+            bugs.add(new Bug(mutant, SourceFileJoiner.of(sources.base())));
         }
         return bugs;
     }

@@ -12,10 +12,10 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.cohort.AlikeSources;
 import gossipkit.grading.instructor.cohort.Fingerprinting;
@@ -78,7 +78,7 @@ public record HuntMarker(
             return results.tests().stream()
                     .flatMap(test -> test.faults().stream().map(fault -> test.name() + " " + fault.text()))
                     .findFirst()
-                    .or(() -> results.leftOut().stream().findFirst().map(LeftOut::text))
+                    .or(() -> results.leftOut().stream().findFirst().map(UngradedCode::text))
                     .or(() -> Optional.of("no test fails each time on the class that you got"));
         } catch (Ungradable why) {
             return reason(why);

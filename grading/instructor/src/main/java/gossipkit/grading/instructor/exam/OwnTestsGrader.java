@@ -7,7 +7,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
@@ -150,7 +150,7 @@ public final class OwnTestsGrader {
                 grade.verdict() == Verdict.GRADED ? scores : List.of());
     }
 
-    private static List<String> names(TestResults results, Predicate<OwnTest> which) {
-        return results.tests().stream().filter(which).map(OwnTest::name).toList();
+    private static List<String> names(TestResults results, Predicate<OwnTestResult> which) {
+        return results.tests().stream().filter(which).map(OwnTestResult::name).toList();
     }
 }

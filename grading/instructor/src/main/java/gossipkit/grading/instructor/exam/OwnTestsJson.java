@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.owntests.OwnTest;
-import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.owntests.OwnTestResult;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
 
@@ -42,7 +42,7 @@ public final class OwnTestsJson {
         return JsonText.of(root);
     }
 
-    private static ObjectNode tree(LeftOut one) {
+    private static ObjectNode tree(UngradedCode one) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         one.test().ifPresent(test -> node.put("test", test));
         return node.put("file", one.file()).put("line", one.line()).put("reason", one.reason());
@@ -57,7 +57,7 @@ public final class OwnTestsJson {
                 .put("touched", score.isTouched());
     }
 
-    private static ObjectNode tree(OwnTest test) {
+    private static ObjectNode tree(OwnTestResult test) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("name", test.name());
         test.fault().ifPresent(fault -> node.putPOJO("fault", fault));

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -131,7 +131,7 @@ public record OwnTestsReport(
     }
 
     /** The tests that have run, by name. */
-    public List<OwnTest> tests() {
+    public List<OwnTestResult> tests() {
         return results.tests();
     }
 
@@ -167,8 +167,8 @@ public record OwnTestsReport(
         }
         UnaryOperator<List<String>> renamed =
                 ids -> ids.stream().map(numbers::get).toList();
-        List<OwnTest> tests = tests().stream()
-                .map(test -> new OwnTest(
+        List<OwnTestResult> tests = tests().stream()
+                .map(test -> new OwnTestResult(
                         test.name(),
                         test.fault(),
                         renamed.apply(test.kills()),

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.owntests.Fault;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestFailure;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
 import gossipkit.grading.mutation.GradedMutants;
@@ -171,7 +171,7 @@ public final class OwnTestsText {
                 : "survives";
     }
 
-    private static String line(OwnTest test, Paint paint) {
+    private static String line(OwnTestResult test, Paint paint) {
         String line = String.format(
                 "  %5s  %s", test.fault().isPresent() ? "-" : test.kills().size(), test.name());
         return (test.fault().isPresent() ? paint.bad(line + ": scores nothing") : line) + "\n"
@@ -179,9 +179,9 @@ public final class OwnTestsText {
     }
 
     /** What is wrong with a test or its rows, and which tests contradict it. */
-    public static List<String> notes(OwnTest test) {
+    public static List<String> notes(OwnTestResult test) {
         List<String> notes = new ArrayList<>();
-        test.faults().stream().limit(ROWS_SHOWN).map(Fault::text).forEach(notes::add);
+        test.faults().stream().limit(ROWS_SHOWN).map(OwnTestFailure::text).forEach(notes::add);
         if (!test.wrongRows().isEmpty()) {
             notes.add("wrong rows: " + test.wrongRows().size() + "; any other row is graded");
         }

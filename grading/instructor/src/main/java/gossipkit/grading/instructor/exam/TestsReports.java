@@ -10,11 +10,11 @@ import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
-import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes the reports and marks of {@code kit batch --tests}. */
-public final class TestsReports implements Pipeline.ScoredReports {
+public final class TestsReports implements BatchPipeline.ScoredReports {
 
     static final Isolation NOT_RUN = new Isolation("process", Optional.empty(), "the tests were not graded");
 

@@ -114,7 +114,7 @@ final class BuiltGrader {
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> files = libraries.files();
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
-            Artifact artifact = new Artifact(module.getKey(), version);
+            MavenArtifact artifact = new MavenArtifact(module.getKey(), version);
             files.put(artifact.path(".jar"), JarBytes.of(module.getValue(), compression));
             files.put(artifact.path(".pom"), artifact.pom(dependenciesOf(module.getKey())));
         }
@@ -159,7 +159,7 @@ final class BuiltGrader {
         }
         Stream<String> others = MODULES.keySet().stream()
                 .filter(other -> !other.equals(module))
-                .map(other -> new Artifact(other, version).path(".jar"));
+                .map(other -> new MavenArtifact(other, version).path(".jar"));
         return Stream.concat(others, libraries.dependencies().stream()).toList();
     }
 

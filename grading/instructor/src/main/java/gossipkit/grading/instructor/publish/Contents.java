@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.Starters;
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -53,7 +53,7 @@ final class Contents {
      * @param named what is handed out
      * @param projects those of them that are not in the kit's modules
      */
-    Contents(KitFolder kit, List<Lab> named, Projects projects) throws IOException {
+    Contents(KitFolder kit, List<Lab> named, HandoutProjects projects) throws IOException {
         List<Lab> inModules =
                 named.stream().filter(lab -> !projects.byLab().containsKey(lab)).toList();
         // The order in which an update finds them again.
@@ -80,10 +80,10 @@ final class Contents {
                 .filter(lab -> KitFolder.page(lab, "GRADING.md").equals(KitFolder.GRADING_PAGE))
                 .toList();
         if (!onGradingPage.isEmpty()) {
-            files.add(KitFolder.GRADING_PAGE, Projects.gradingPage(onGradingPage));
+            files.add(KitFolder.GRADING_PAGE, HandoutProjects.gradingPage(onGradingPage));
             files.ofKit().put("grading/LICENSE", files.ofKit().remove("LICENSE"));
         }
-        files.add(Starters.FILE, new Starters(kit).checksums(labs, projects.starters()));
+        files.add(StarterChanges.FILE, new StarterChanges(kit).checksums(labs, projects.starters()));
         if (ActiveCourse.folder().isPresent()) {
             files.add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n");
         }

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
@@ -28,10 +28,13 @@ record ConvertedForm(Lab lab) implements HandoutForm {
     }
 
     private LeakSearch search(Path root) throws IOException {
-        List<LabFile> files = new ArrayList<>();
-        files.addAll(LabFile.in(root.resolve("solution/src/main"), LabFile.Place.OTHER, Role.LEARNER, false));
-        files.addAll(LabFile.in(root.resolve("tests/src/main"), LabFile.Place.OTHER, Role.TESTS, false));
-        files.addAll(LabFile.in(root.resolve("exercise"), LabFile.Place.STARTER, Role.GIVEN, false));
+        List<ImportedLabFile> files = new ArrayList<>();
+        files.addAll(ImportedLabFile.in(
+                root.resolve("solution/src/main"), ImportedLabFile.Place.OTHER, FileRole.LEARNER, false));
+        files.addAll(
+                ImportedLabFile.in(root.resolve("tests/src/main"), ImportedLabFile.Place.OTHER, FileRole.TESTS, false));
+        files.addAll(
+                ImportedLabFile.in(root.resolve("exercise"), ImportedLabFile.Place.STARTER, FileRole.GIVEN, false));
         return new LeakSearch(lab.id(), files);
     }
 }

@@ -62,7 +62,7 @@ final class GraderLibraries {
         for (Path jar : TestLibrary.jars(ofLab.stream()
                 .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
                 .toList())) {
-            Artifact artifact = Artifact.of(jar);
+            MavenArtifact artifact = MavenArtifact.of(jar);
             libraries.put(artifact.path(".jar"), Files.readAllBytes(jar));
             testLibraries.put(artifact.path(".pom"), artifact.pom(List.of()));
         }

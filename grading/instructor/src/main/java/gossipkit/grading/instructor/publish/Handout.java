@@ -67,7 +67,7 @@ public final class Handout {
         requireEmpty(folder);
         Path target = folder.toAbsolutePath().normalize();
         try (TemporaryFolder unfinished = beside(target)) {
-            SortedMap<String, byte[]> files = filesWithoutSecrets(new Projects(kit, labs, Optional.empty()));
+            SortedMap<String, byte[]> files = filesWithoutSecrets(new HandoutProjects(kit, labs, Optional.empty()));
             write(files, unfinished.path());
             Optional<String> commit =
                     Git.isInstalled() ? Optional.of(commitFirst(unfinished.path(), files)) : Optional.empty();
@@ -86,7 +86,7 @@ public final class Handout {
      */
     public HandoutUpdate.Result update(HandoutRepository earlier) {
         try {
-            Projects projects = new Projects(kit, labs, Optional.of(earlier));
+            HandoutProjects projects = new HandoutProjects(kit, labs, Optional.of(earlier));
             return new HandoutUpdate(earlier).commit(filesWithoutSecrets(projects), projects.edited(), labs);
         } catch (IOException e) {
             throw new UsageError("cannot update the handout: " + e.getMessage(), e);
@@ -112,7 +112,7 @@ public final class Handout {
         return edited.isEmpty() ? Optional.empty() : Optional.of(EDITED.formatted(kit.root(), edited));
     }
 
-    private SortedMap<String, byte[]> filesWithoutSecrets(Projects projects) throws IOException {
+    private SortedMap<String, byte[]> filesWithoutSecrets(HandoutProjects projects) throws IOException {
         projects.byLab()
                 .forEach((lab, project) -> project.notes().forEach(note -> notes.add("note on " + lab + ": " + note)));
         Contents contents = new Contents(kit, labs, projects);

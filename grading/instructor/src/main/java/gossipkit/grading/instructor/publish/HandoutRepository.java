@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.Starters;
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** The git repository of a handout that is to be updated. Tells which files the kit may replace or delete. */
 public final class HandoutRepository {
 
-    /** A line of {@link Starters#FILE}. */
+    /** A line of {@link StarterChanges#FILE}. */
     static final Pattern CHECKSUM = Pattern.compile("(?m)^([a-z]+)=(.*)");
 
     private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
@@ -153,8 +153,8 @@ public final class HandoutRepository {
 
     /** The checksums list the labs in order. A handout from before they existed has only its links to the starters. */
     private List<String> recordedOrder() {
-        Matcher names = baseFiles.contains(Starters.FILE)
-                ? CHECKSUM.matcher(git.run("show", base + ":" + Starters.FILE))
+        Matcher names = baseFiles.contains(StarterChanges.FILE)
+                ? CHECKSUM.matcher(git.run("show", base + ":" + StarterChanges.FILE))
                 : STARTER.matcher(git.attempt("show", base + ":README.md").output());
         return names.results().map(name -> name.group(1)).toList();
     }

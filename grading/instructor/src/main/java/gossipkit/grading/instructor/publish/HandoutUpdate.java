@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.Starters;
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
@@ -77,7 +77,7 @@ public final class HandoutUpdate {
     }
 
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
-        keepStarterChecksums(new Starters(new KitFolder(tree)), files);
+        keepStarterChecksums(new StarterChanges(new KitFolder(tree)), files);
         for (String path : git.filesOf(earlier.base())) {
             if (!earlier.isLearners(path) && earlier.isRemovable(path)) {
                 Files.delete(tree.resolve(path));
@@ -103,15 +103,15 @@ public final class HandoutUpdate {
     }
 
     /** Keeps the old starters' checksums. With new checksums, an untouched starter could look edited. */
-    private void keepStarterChecksums(Starters starters, SortedMap<String, byte[]> files) throws IOException {
+    private void keepStarterChecksums(StarterChanges starters, SortedMap<String, byte[]> files) throws IOException {
         Map<String, String> kept = new TreeMap<>();
         for (Lab lab : earlier.labs()) {
             starters.handedOut(lab).ifPresent(checksum -> kept.put(lab.id(), checksum));
         }
         String text = HandoutRepository.CHECKSUM
-                .matcher(new String(files.get(Starters.FILE), StandardCharsets.UTF_8))
+                .matcher(new String(files.get(StarterChanges.FILE), StandardCharsets.UTF_8))
                 .replaceAll(line -> "$1=" + kept.getOrDefault(line.group(1), line.group(2)));
-        files.put(Starters.FILE, text.getBytes(StandardCharsets.UTF_8));
+        files.put(StarterChanges.FILE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private String message(List<Lab> allLabs) {

@@ -4,9 +4,9 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
-import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SourceOutline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,40 +31,40 @@ final class LeakSearch {
     private static final int QUOTED_CHARS_MIN = 120;
 
     private final String lab;
-    private final List<LabFile> files;
-    private final PrivateCode code;
-    private final PrivateSigns signs;
+    private final List<ImportedLabFile> files;
+    private final PrivateCodeSearch code;
+    private final LeakHeuristics signs;
     private final Set<String> types = new HashSet<>();
-    private final List<LabFile> data;
+    private final List<ImportedLabFile> data;
 
     LeakSearch(ProjectFolder project) throws IOException {
-        this(project.project().getParent().getFileName().toString(), LabFile.of(project));
+        this(project.project().getParent().getFileName().toString(), ImportedLabFile.of(project));
     }
 
-    LeakSearch(String lab, List<LabFile> ofLab) throws IOException {
+    LeakSearch(String lab, List<ImportedLabFile> ofLab) throws IOException {
         this.lab = lab;
         files = new ArrayList<>(ofLab);
         if (ActiveCourse.folder().isPresent()) {
             Path checks = ActiveCourse.folder().get().checks().resolve(lab);
-            files.addAll(LabFile.in(checks, LabFile.Place.OTHER, Role.PRIVATE, false));
+            files.addAll(ImportedLabFile.in(checks, ImportedLabFile.Place.OTHER, FileRole.PRIVATE, false));
         }
-        code = new PrivateCode(files);
-        signs = new PrivateSigns(files);
+        code = new PrivateCodeSearch(files);
+        signs = new LeakHeuristics(files);
         files.stream()
                 .filter(file -> file.isJava() && file.hasPrivatePart())
-                .forEach(file -> types.addAll(Outline.of(file.text()).qualifiedTypes()));
+                .forEach(file -> types.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
         data = files.stream()
-                .filter(file -> file.role() == Role.PRIVATE && !file.isJava())
+                .filter(file -> file.role() == FileRole.PRIVATE && !file.isJava())
                 .filter(file -> file.text().strip().length() >= DATA_CHARS_MIN)
                 .filter(file -> files.stream().noneMatch(other -> sharesOnPurpose(other, file)))
                 .toList();
     }
 
     /** Hidden tests often repeat the cases of visible ones, or expect the same output. */
-    private boolean sharesOnPurpose(LabFile shown, LabFile secret) {
+    private boolean sharesOnPurpose(ImportedLabFile shown, ImportedLabFile secret) {
         return shown.visible().contains(secret.text().strip())
                 && (shown.isPublished()
-                        || shown.role() == Role.TESTS
+                        || shown.role() == FileRole.TESTS
                                 && shown.name()
                                         .replaceAll("\\d", "")
                                         .equals(secret.name().replaceAll("\\d", ""))
@@ -77,12 +77,12 @@ final class LeakSearch {
     void requireNoneIn(Map<String, byte[]> built) {
         Set<String> findings = new TreeSet<>();
         built.forEach((path, content) -> {
-            String text = LabFile.textOf(content);
+            String text = ImportedLabFile.textOf(content);
             if (files.stream()
                     .noneMatch(file -> file.isPublished() && file.visible().equals(text))) {
-                Optional<LabFile> origin = originOf(path, text);
+                Optional<ImportedLabFile> origin = originOf(path, text);
                 String name = origin.map(file -> file.file().toString()).orElse(FilenameUtils.getName(path));
-                boolean isOfStarter = origin.filter(file -> file.place() == LabFile.Place.STARTER)
+                boolean isOfStarter = origin.filter(file -> file.place() == ImportedLabFile.Place.STARTER)
                         .isPresent();
                 search(path, content, isOfStarter, 0)
                         .ifPresent(leak -> findings.add(name + leak + "\n  " + remedy(origin)));
@@ -95,28 +95,29 @@ final class LeakSearch {
     }
 
     /** A handout and its grader have the teacher's files under other paths. */
-    private Optional<LabFile> originOf(String path, String text) {
+    private Optional<ImportedLabFile> originOf(String path, String text) {
         return files.stream()
-                .filter(file -> file.role() == Role.GIVEN || file.role() == Role.TESTS)
+                .filter(file -> file.role() == FileRole.GIVEN || file.role() == FileRole.TESTS)
                 .filter(file -> file.name().equals(FilenameUtils.getName(path))
                         || file.visible().equals(text))
-                .max(Comparator.comparing((LabFile file) -> file.visible().equals(text))
+                .max(Comparator.comparing(
+                                (ImportedLabFile file) -> file.visible().equals(text))
                         .thenComparing(file -> file.path().equals(path))
                         .thenComparing(file -> path.endsWith(file.name())));
     }
 
-    private String remedy(Optional<LabFile> origin) {
-        if (origin.isEmpty() || origin.get().place() != LabFile.Place.PROJECT) {
+    private String remedy(Optional<ImportedLabFile> origin) {
+        if (origin.isEmpty() || origin.get().place() != ImportedLabFile.Place.PROJECT) {
             return "Remove that from the file, or remove the file from labs/" + lab + ".";
         }
-        LabFile file = origin.get();
+        ImportedLabFile file = origin.get();
         String path = file.path().matches("[\\w./-]+") ? file.path() : "\"" + file.path() + "\"";
-        String ofSource = file.role() == Role.TESTS
+        String ofSource = file.role() == FileRole.TESTS
                 ? ". To hide only a part, name it as Class or Class#method."
                 : ", and --class makes learners write it.";
         return "Remove that, or keep the file back: kit lab import " + lab + " --update --hidden " + path
                 + " (with your --course)\n  In place of --hidden, "
-                + (file.role() == Role.TESTS ? "--visible" : "--given") + " hands it out on purpose"
+                + (file.role() == FileRole.TESTS ? "--visible" : "--given") + " hands it out on purpose"
                 + (file.isJava() ? ofSource : ".");
     }
 
@@ -124,7 +125,7 @@ final class LeakSearch {
     private Optional<String> search(String path, byte[] content, boolean isOfStarter, int depth) {
         Optional<Leak> leak = depth == 0 && path.endsWith(".java") ? Optional.empty() : privateType(path, content);
         if (leak.isEmpty() && !path.endsWith(".class")) {
-            String text = LabFile.textOf(content);
+            String text = ImportedLabFile.textOf(content);
             leak = signs.inName(path).or(() -> privateData(text));
             if (text.indexOf(0) < 0) {
                 leak = leak.or(() -> code.in(path, text)).or(() -> signs.in(path, text, isOfStarter));
@@ -149,7 +150,7 @@ final class LeakSearch {
     }
 
     private Optional<Leak> privateData(String text) {
-        for (LabFile file : data) {
+        for (ImportedLabFile file : data) {
             String secret = file.text().strip();
             if (secret.length() >= QUOTED_CHARS_MIN
                     ? text.contains(secret)
@@ -170,9 +171,9 @@ final class LeakSearch {
                         ClassFiles.topLevel(ClassFiles.parse(content).name.replace('/', '.')));
             }
         } else if (FilenameUtils.getName(path).contains(".java")) {
-            String text = LabFile.textOf(content);
+            String text = ImportedLabFile.textOf(content);
             if (files.stream().noneMatch(file -> file.isJava() && file.visible().equals(text))) {
-                declared = Outline.of(text).qualifiedTypes();
+                declared = SourceOutline.of(text).qualifiedTypes();
             }
         }
         return declared.stream().filter(types::contains).findFirst().map(type -> new Leak(0, "a copy of " + type));

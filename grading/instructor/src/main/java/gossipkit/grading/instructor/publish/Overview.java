@@ -19,7 +19,7 @@ record Overview(HandoutFiles files) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     /** Fills in the names in braces. If a teacher's page is the first one, the kit's gets another name. */
-    void write(List<Lab> labs, Projects projects) {
+    void write(List<Lab> labs, HandoutProjects projects) {
         Lab first = labs.get(0);
         Item task = first.exercise().items().get(0);
         String documents = Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))

@@ -3,13 +3,13 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.PrivateTextFilter;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.ProjectSources;
-import gossipkit.grading.core.imported.PublicText;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
-import gossipkit.grading.core.submission.References;
+import gossipkit.grading.core.submission.TypeReferences;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,8 +31,8 @@ public final class ProjectContent {
 
     /** @param earlier the project's place in the handout that is updated */
     ProjectContent(ProjectFolder project, Path starterFolder, Optional<ProjectPlace> earlier) throws IOException {
-        SortedMap<String, byte[]> given = read(project, Role.GIVEN);
-        SortedMap<String, byte[]> tests = read(project, Role.TESTS);
+        SortedMap<String, byte[]> given = read(project, FileRole.GIVEN);
+        SortedMap<String, byte[]> tests = read(project, FileRole.TESTS);
         given.putAll(tests);
         SortedMap<String, byte[]> fromStarter = starterFiles(project, starterFolder);
         Set<String> testFiles = new HashSet<>(tests.keySet());
@@ -58,7 +58,7 @@ public final class ProjectContent {
         }
         if (project.isTestsOnly()) {
             // Learners must test the code that the mutants are made from, also after the teacher has changed it.
-            for (String path : read(project, Role.LEARNER).keySet()) {
+            for (String path : read(project, FileRole.LEARNER).keySet()) {
                 String target = project.copyInStarter(path)
                         .map(file -> PathOrder.nameIn(starterFolder, file))
                         .orElse(path);
@@ -71,7 +71,7 @@ public final class ProjectContent {
         layout = new ProjectLayout(
                 all,
                 testFiles,
-                Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(Role.LEARNER)))
+                Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(FileRole.LEARNER)))
                         .filter(any -> project.hasNamedStarter()),
                 earlier);
         all.forEach((path, content) -> {
@@ -99,11 +99,11 @@ public final class ProjectContent {
 
     private static boolean isOfTests(String path, byte[] content) {
         return path.endsWith(".java")
-                && (path.matches("(src/)?tests?/.*") || new References(TextFile.decode(content)).mayDeclareTests());
+                && (path.matches("(src/)?tests?/.*") || new TypeReferences(TextFile.decode(content)).mayDeclareTests());
     }
 
     /** The files with that role, without the parts that are private. */
-    static SortedMap<String, byte[]> read(ProjectFolder project, Role role) throws IOException {
+    static SortedMap<String, byte[]> read(ProjectFolder project, FileRole role) throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
         for (String path : project.roles().keySet()) {
             if (project.roles().get(path) == role) {
@@ -117,12 +117,12 @@ public final class ProjectContent {
         Path file = project.project().resolve(path);
         byte[] content = Files.readAllBytes(file);
         if (!path.endsWith(".java") && !path.endsWith(".md")) {
-            return project.isCutPage(path) ? PublicText.of(path, content) : content;
+            return project.isCutPage(path) ? PrivateTextFilter.of(path, content) : content;
         }
         String text = ProjectSources.text(file);
         String visible = path.endsWith(".md") ? Cuts.cut(path, text) : project.visibleText(path);
         byte[] cut = visible.equals(text) ? content : visible.getBytes(StandardCharsets.UTF_8);
-        return project.isCutPage(path) ? PublicText.of(path, cut) : cut;
+        return project.isCutPage(path) ? PrivateTextFilter.of(path, cut) : cut;
     }
 
     SortedMap<String, byte[]> byTeachersPaths() {

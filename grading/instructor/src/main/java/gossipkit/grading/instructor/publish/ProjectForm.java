@@ -5,8 +5,8 @@ import static gossipkit.grading.instructor.publish.Contents.README;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.owntests.PublicMutants;
@@ -47,8 +47,8 @@ record ProjectForm(Lab lab) implements HandoutForm {
     @Override
     public void addToModules(Path root, HandoutFiles files) throws IOException {
         ProjectFolder project = new ProjectFolder(root);
-        SortedMap<String, byte[]> given = ProjectContent.read(project, Role.GIVEN);
-        given.putAll(ProjectContent.read(project, Role.TESTS));
+        SortedMap<String, byte[]> given = ProjectContent.read(project, FileRole.GIVEN);
+        given.putAll(ProjectContent.read(project, FileRole.TESTS));
         new LeakSearch(project).requireNoneIn(given);
         String instructions = given.containsKey(README)
                 ? TextFile.decode(given.remove(README))

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.StarterFolder;
-import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.SourceOutline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,7 +157,7 @@ final class ProjectLayout {
     }
 
     private static String packageFolder(String source) {
-        return Outline.of(source).qualified("").replace('.', '/');
+        return SourceOutline.of(source).qualified("").replace('.', '/');
     }
 
     private static Optional<String> commonFolder(Stream<String> folders) {

@@ -169,7 +169,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         boolean usesJqwik =
                 lab.project().tests(lab.isTestsOnly()).values().stream().anyMatch(text -> text.contains("net.jqwik"));
         for (Path jar : TestLibrary.jars(TestLibrary.offeredIn(lab))) {
-            Artifact artifact = Artifact.of(jar);
+            MavenArtifact artifact = MavenArtifact.of(jar);
             String group = TestLibrary.MAVEN_GROUPS.get(artifact.name());
             if (group != null && (usesJqwik || !group.equals("net.jqwik"))) {
                 xml.append(dependency(group, artifact.name(), artifact.version(), ""));

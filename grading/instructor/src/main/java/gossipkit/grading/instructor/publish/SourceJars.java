@@ -47,7 +47,7 @@ final class SourceJars {
                     sources.putAll(CourseClasses.visibleSources(lab));
                 }
             }
-            jars.put(new Artifact("gossipkit-" + module, version).path("-sources.jar"), sources);
+            jars.put(new MavenArtifact("gossipkit-" + module, version).path("-sources.jar"), sources);
         }
     }
 

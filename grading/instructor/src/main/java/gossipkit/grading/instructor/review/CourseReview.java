@@ -60,7 +60,7 @@ public final class CourseReview {
     }
 
     private void requireNoFlaw(Lab lab, Path checks) {
-        for (Flaw flaw : CheckClasses.review(kit, lab).flaws()) {
+        for (Flaw flaw : CheckClassesReview.review(kit, lab).flaws()) {
             if (flaw.file().startsWith(checks.resolve(lab.id()))) {
                 throw refusal(flaw);
             }
@@ -86,7 +86,7 @@ public final class CourseReview {
 
     private void requireMarked(Lab lab, Class<?> type, List<Class<?>> marked) {
         List<String> items = lab.items().stream().map(Item::id).toList();
-        LabFile source = LabFile.read(kit.sourceOf(type));
+        LabFileText source = LabFileText.read(kit.sourceOf(type));
         String declaration = "class " + type.getSimpleName();
         if (marked.contains(type)) {
             for (String item : tasksOf(type)) {
@@ -151,12 +151,12 @@ public final class CourseReview {
         }
         for (KnownMutant mutant : subjects.mutants().list()) {
             if (kit.diff(mutant).startsWith(course.mutants())) {
-                requireFit(mutant, LabFile.read(kit.diff(mutant)));
+                requireFit(mutant, LabFileText.read(kit.diff(mutant)));
             }
         }
     }
 
-    private void requireFit(KnownMutant mutant, LabFile diff) {
+    private void requireFit(KnownMutant mutant, LabFileText diff) {
         Lab lab = Labs.whole(mutant.lab().id());
         requireAmong(lab.items().stream().map(Item::id).toList(), "task", mutant.declared(), diff, "\ndeclared:");
         requireAmong(lab.rules().stream().map(Rule::id).toList(), "rule", mutant.rule(), diff, "\nrule:");
@@ -169,7 +169,7 @@ public final class CourseReview {
         }
     }
 
-    private static void requireAmong(List<String> known, String kind, String value, LabFile file, String landmark) {
+    private static void requireAmong(List<String> known, String kind, String value, LabFileText file, String landmark) {
         if (!known.isEmpty() && !known.contains(value)) {
             String advice = NearestNames.orAll(value, known, "the " + kind + "s are");
             throw refusal(file.flaw("there is no " + kind + " \"" + value + "\"" + advice, landmark));

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -23,14 +23,14 @@ final class DebriefReview {
 
     private final Equipment equipment;
     private final Lab lab;
-    private final LabFile page;
+    private final LabFileText page;
     private final List<MatchResult> experiments;
     private final List<MatchResult> answers;
 
     DebriefReview(Equipment equipment, Lab lab) {
         this.equipment = equipment;
         this.lab = lab;
-        this.page = LabFile.read(equipment.kit().instructions(lab).resolve("DEBRIEF.md"));
+        this.page = LabFileText.read(equipment.kit().instructions(lab).resolve("DEBRIEF.md"));
         this.experiments = page.blocks("sh");
         this.answers = page.blocks("text");
     }
@@ -55,7 +55,7 @@ final class DebriefReview {
             flaws.add(page.flaw("it needs three or more sh blocks, and a text block for each; it has "
                     + experiments.size() + " and " + answers.size()));
         }
-        if (new Quiz(equipment.kit(), lab).exists() && !page.text().contains("](QUIZ.md)")) {
+        if (new QuizFiles(equipment.kit(), lab).exists() && !page.text().contains("](QUIZ.md)")) {
             flaws.add(page.flaw("it does not link to QUIZ.md"));
         }
         return flaws;

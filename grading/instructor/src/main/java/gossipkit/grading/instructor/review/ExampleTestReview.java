@@ -6,8 +6,8 @@ import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.core.submission.References;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.TypeReferences;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -28,17 +28,17 @@ final class ExampleTestReview {
 
     private final Subjects subjects;
     private final Lab lab;
-    private final LabFile page;
+    private final LabFileText page;
 
     ExampleTestReview(Subjects subjects, Lab lab) {
         this.subjects = subjects;
         this.lab = lab;
-        this.page = LabFile.read(subjects.kit().instructions(lab).resolve("README.md"));
+        this.page = LabFileText.read(subjects.kit().instructions(lab).resolve("README.md"));
     }
 
     Finding review(IsolatedTests isolated) {
         Optional<MatchResult> example = page.blocks("java").stream()
-                .filter(block -> new References(block.group(1)).mayDeclareTests())
+                .filter(block -> new TypeReferences(block.group(1)).mayDeclareTests())
                 .reduce((earlier, later) -> later);
         if (example.isEmpty()) {
             return Finding.of(PROMISE, LabReview.NONE, List.of());

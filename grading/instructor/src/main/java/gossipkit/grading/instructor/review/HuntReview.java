@@ -26,12 +26,12 @@ final class HuntReview {
 
     private final Equipment equipment;
     private final Lab lab;
-    private final LabFile file;
+    private final LabFileText file;
 
     HuntReview(Equipment equipment, Lab lab) {
         this.equipment = equipment;
         this.lab = lab;
-        this.file = LabFile.read(equipment.kit().bugs(lab));
+        this.file = LabFileText.read(equipment.kit().bugs(lab));
     }
 
     /** @param gradedMax how many of the bugs are graded */

@@ -18,7 +18,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.mutation.GradedMutants;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,14 +62,14 @@ record ImportedStandard(Lab lab) implements LabStandard {
         if (Files.isDirectory(kit.instructions(lab))) {
             findings.add(InstructionsReview.reviewPoints(kit, lab));
         }
-        if (new Quiz(kit, lab).exists()) {
+        if (new QuizFiles(kit, lab).exists()) {
             findings.add(QuizReview.review(kit, lab));
         }
         return findings;
     }
 
     @Override
-    public Optional<Finding> crossing(ClassesReview classes) {
+    public Optional<Finding> crossing(ImplementationsReview classes) {
         return Optional.empty();
     }
 
@@ -122,7 +122,7 @@ record ImportedStandard(Lab lab) implements LabStandard {
         String cause = cause(loss.failure());
         return loss.check()
                 .flatMap(checks::check)
-                .map(check -> CheckClasses.flawIn(kit, check.method(), cause))
+                .map(check -> CheckClassesReview.flawIn(kit, check.method(), cause))
                 .orElseGet(() -> new Flaw(kit.card(lab), cause));
     }
 

@@ -48,14 +48,14 @@ final class InstructionsReview {
     private final KitFolder kit;
     private final Lab lab;
     private final Part part;
-    private final LabFile page;
+    private final LabFileText page;
     private final List<Flaw> flaws = new ArrayList<>();
 
     private InstructionsReview(KitFolder kit, Lab lab, Part part) {
         this.kit = kit;
         this.lab = lab;
         this.part = part;
-        this.page = LabFile.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
+        this.page = LabFileText.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
     }
 
     /** @param checks empty if the checks cannot be listed; the rules of the tasks are then not compared */

@@ -39,9 +39,9 @@ public final class LabReview {
     /** Runs all reviews, and returns whether the lab passes them. */
     public boolean run(int seeds) {
         Optional<CheckCatalogue> checks = checks();
-        checks.ifPresent(all -> tell(CardReview.review(kit, all)));
+        checks.ifPresent(all -> tell(LabYamlReview.review(kit, all)));
         standard.texts(kit, checks).forEach(this::tell);
-        ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
+        ImplementationsReview classes = new ImplementationsReview(equipment.subjects(), lab);
         boolean crosses = standard.crossing(classes).map(this::tell).orElse(true);
         boolean compiles = tell(classes.starterAndReference());
         boolean samplesCompile = classes.samples().map(this::tell).orElse(true);
@@ -58,7 +58,7 @@ public final class LabReview {
     /** As {@link #run}, but only what shows that the kit works on this machine. */
     public boolean runQuickly(int seeds) {
         Optional<CheckCatalogue> checks = checks();
-        ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
+        ImplementationsReview classes = new ImplementationsReview(equipment.subjects(), lab);
         boolean crosses = standard.crossing(classes)
                 .map(found -> found.kept() || tell(found))
                 .orElse(true);
@@ -74,7 +74,7 @@ public final class LabReview {
     }
 
     private Optional<CheckCatalogue> checks() {
-        return tell(CheckClasses.review(kit, lab))
+        return tell(CheckClassesReview.review(kit, lab))
                 ? Optional.of(equipment.checks().apply(lab))
                 : Optional.empty();
     }

@@ -38,7 +38,7 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
     List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks);
 
     /** Reviews the interface through which checks call a submission, if the lab has one. */
-    Optional<Finding> crossing(ClassesReview classes);
+    Optional<Finding> crossing(ImplementationsReview classes);
 
     /** Runs the reference together with its checks in the sandbox, if the checks run there. */
     Optional<Finding> sandbox(Equipment equipment, CheckCatalogue checks);

@@ -53,14 +53,14 @@ final class MutantsReview {
         }
         for (KnownMutant mutant : mutants) {
             doing.accept(mutant.argument());
-            LabFile diff = LabFile.read(kit.diff(mutant));
+            LabFileText diff = LabFileText.read(kit.diff(mutant));
             flaws.addAll(flawsOfHeader(mutant, diff, all));
             problemOfCode(mutant).ifPresent(what -> flaws.add(diff.flaw(what, "\n@@")));
         }
         return Finding.of(PROMISE, mutants.size() + " mutants", flaws);
     }
 
-    private List<Flaw> flawsOfHeader(KnownMutant mutant, LabFile diff, List<KnownMutant> all) {
+    private List<Flaw> flawsOfHeader(KnownMutant mutant, LabFileText diff, List<KnownMutant> all) {
         List<Flaw> flaws = new ArrayList<>();
         all.stream()
                 .filter(other -> other.id().equals(mutant.id()) && !other.lab().equals(lab))

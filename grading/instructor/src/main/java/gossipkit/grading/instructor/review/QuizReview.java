@@ -10,7 +10,7 @@ import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.quiz.AnswerKey;
 import gossipkit.grading.quiz.AnswerSheet;
 import gossipkit.grading.quiz.Question;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import gossipkit.grading.quiz.QuizPage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,15 +29,15 @@ final class QuizReview {
     private static final Set<String> LETTERS = Set.of("a", "b", "c", "d");
     private static final int PERCENT = 100;
 
-    private final Quiz quiz;
+    private final QuizFiles quiz;
     private final List<Flaw> flaws = new ArrayList<>();
 
-    private QuizReview(Quiz quiz) {
+    private QuizReview(QuizFiles quiz) {
         this.quiz = quiz;
     }
 
     static Finding review(KitFolder kit, Lab lab) {
-        Quiz quiz = new Quiz(kit, lab);
+        QuizFiles quiz = new QuizFiles(kit, lab);
         if (!quiz.exists()) {
             return Finding.of(PROMISE, LabReview.NONE, List.of());
         }
@@ -59,7 +59,7 @@ final class QuizReview {
     }
 
     private void reviewQuestions(List<Question> questions) {
-        LabFile page = LabFile.read(quiz.page());
+        LabFileText page = LabFileText.read(quiz.page());
         if (questions.size() < QUESTIONS_MIN) {
             flaws.add(page.flaw("a quiz needs at least " + QUESTIONS_MIN + " questions, not " + questions.size()));
         }
@@ -88,7 +88,7 @@ final class QuizReview {
 
     private void reviewSheet(List<Question> questions) {
         read(quiz.sheet(), () -> AnswerSheet.read(quiz.sheet(), questions)).ifPresent(letters -> {
-            LabFile sheet = LabFile.read(quiz.sheet());
+            LabFileText sheet = LabFileText.read(quiz.sheet());
             if (!letters.isEmpty()) {
                 flaws.add(sheet.flaw("the blank sheet has answers", "\n" + Collections.min(letters.keySet()) + ":"));
             }

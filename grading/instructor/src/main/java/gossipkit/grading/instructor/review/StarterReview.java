@@ -28,13 +28,13 @@ final class StarterReview {
     static Finding review(KitFolder kit, Lab lab) {
         List<Flaw> flaws = new ArrayList<>();
         for (Part part : lab.parts()) {
-            LabFile starter = LabFile.read(kit.exercise(lab).resolve(part.file()));
+            LabFileText starter = LabFileText.read(kit.exercise(lab).resolve(part.file()));
             flaws.addAll(starter.exists() ? flawsOf(starter, part) : List.of(starter.flaw("this file is missing")));
         }
         return Finding.of("the starter has a TODO for each task", lab.items().size() + " tasks", flaws);
     }
 
-    private static List<Flaw> flawsOf(LabFile starter, Part part) {
+    private static List<Flaw> flawsOf(LabFileText starter, Part part) {
         List<Flaw> flaws = new ArrayList<>();
         List<String> tasks = part.items().stream().map(Item::task).toList();
         for (Item item : part.items()) {

@@ -66,7 +66,7 @@ final class UnitTestsReview {
         addSources("tests/src/test/java/gossipkit/tests/");
         addSources("solution/src/test/java/gossipkit/solution/");
         addSources("solution/src/test/java/gossipkit/solution/checks/");
-        LabFile page = LabFile.read(kit.instructions(lab).resolve("README.md"));
+        LabFileText page = LabFileText.read(kit.instructions(lab).resolve("README.md"));
         Optional<String> examples = WorkedExamples.testOf(page, lab);
         if (examples.isPresent()) {
             origins.put(Files.writeString(work.resolve(WorkedExamples.CLASS + ".java"), examples.get()), page.path());

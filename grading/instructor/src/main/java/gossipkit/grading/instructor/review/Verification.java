@@ -59,7 +59,7 @@ public final class Verification {
     private final Grader outcomes;
     private final Grader explaining;
     private final Map<Subject, GradeReport> explained = new HashMap<>();
-    private final MutantKills kills;
+    private final MutantKillReview kills;
     private final Soak soak;
 
     private Consumer<String> doing = what -> {};
@@ -81,7 +81,7 @@ public final class Verification {
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
         this.soak = new Soak(subjects, outcomes, SEED, seeds);
-        this.kills = new MutantKills(
+        this.kills = new MutantKillReview(
                 subjects, outcomes, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
     }
 

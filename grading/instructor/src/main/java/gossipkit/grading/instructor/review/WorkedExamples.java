@@ -20,7 +20,7 @@ final class WorkedExamples {
     private WorkedExamples() {}
 
     /** The source of the test, in the package of the reference; empty if the page has no such block. */
-    static Optional<String> testOf(LabFile page, Lab lab) {
+    static Optional<String> testOf(LabFileText page, Lab lab) {
         List<MatchResult> blocks = page.blocks("java example");
         if (blocks.isEmpty()) {
             return Optional.empty();

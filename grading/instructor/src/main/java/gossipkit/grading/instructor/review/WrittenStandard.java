@@ -54,7 +54,7 @@ record WrittenStandard(Lab lab) implements LabStandard {
     }
 
     @Override
-    public Optional<Finding> crossing(ClassesReview classes) {
+    public Optional<Finding> crossing(ImplementationsReview classes) {
         return Optional.of(classes.crossing());
     }
 

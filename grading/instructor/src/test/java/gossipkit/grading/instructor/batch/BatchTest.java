@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Checksummed;
+import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
@@ -130,11 +130,11 @@ class BatchTest {
         try (Stream<Path> kept = Files.list(out.resolve("kept"))) {
             Path grade = kept.findFirst().orElseThrow();
             String name = grade.getFileName().toString();
-            TimedReport today = Checksummed.read(name, Files.readString(grade), TimedReport.class)
+            TimedReport today = ChecksummedJson.read(name, Files.readString(grade), TimedReport.class)
                     .orElseThrow();
             String marked = WireText.of(today).replace("\"tenths\":0", "\"tenths\":50");
             assertThat(marked).contains("\"tenths\":50");
-            Files.writeString(grade, Checksummed.write(name, WireText.read(marked, TimedReport.class)));
+            Files.writeString(grade, ChecksummedJson.write(name, WireText.read(marked, TimedReport.class)));
         }
 
         assertThat(run().gradedNow()).isZero();

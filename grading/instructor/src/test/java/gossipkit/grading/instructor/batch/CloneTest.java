@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -73,7 +73,7 @@ class CloneTest {
     private Ungradable refusal(boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
         Submission read = new Clone(
-                        bare, lab.terms(), new GradedCode(lab, true, false), null, new SharedCommits(List.of()))
+                        bare, lab.terms(), new GradedCodeHasher(lab, true, false), null, new SharedCommits(List.of()))
                 .read(atDeadline);
         return assertThrows(Ungradable.class, () -> read.read(lab));
     }

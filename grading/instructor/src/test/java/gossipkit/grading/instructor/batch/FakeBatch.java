@@ -17,7 +17,7 @@ import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.instructor.cohort.ClassSchema;
+import gossipkit.grading.instructor.cohort.CohortReportSchema;
 import gossipkit.grading.instructor.cohort.Comments;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import java.io.FileDescriptor;
@@ -116,8 +116,8 @@ public final class FakeBatch {
                 new Subjects(),
                 grader(),
                 (failures, beforeGrading) -> KnownMistakes.absent("none"),
-                ClassSchema.SECOND);
-        try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notices)) {
+                CohortReportSchema.SECOND);
+        try (BatchPipeline pipeline = new BatchPipeline(order, reports, progress -> {}, notices)) {
             BatchResult result = pipeline.run(found.all(), graders);
             pipeline.finish(found.all());
             return result;

@@ -146,7 +146,7 @@ class KeptGradesTest {
         return FakeBatch.run(FakeBatch.order(submissions, out), graders, notices::add);
     }
 
-    private static void grade(Job job, Pipeline answers) {
+    private static void grade(Job job, BatchPipeline answers) {
         try {
             Ungradable why = new Ungradable(
                     Verdict.NOT_COMPILED, "any", job.request().files().get(Swim.FILE));

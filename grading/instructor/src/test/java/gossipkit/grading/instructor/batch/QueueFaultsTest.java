@@ -167,7 +167,7 @@ class QueueFaultsTest {
 
     @Test
     void aServerThatStaysAwayOrRefusesIsAFault() {
-        Retry retry = new Retry(new QueueAddress(owner), Duration.ZERO, notices::add);
+        QueueRetry retry = new QueueRetry(new QueueAddress(owner), Duration.ZERO, notices::add);
 
         assertThatThrownBy(() -> retry.run(() -> sql(owner, "select pg_terminate_backend(pg_backend_pid())")))
                 .isInstanceOf(GraderFault.class)

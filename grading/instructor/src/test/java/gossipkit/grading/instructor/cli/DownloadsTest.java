@@ -15,7 +15,7 @@ import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.Unpacked;
+import gossipkit.grading.instructor.batch.DownloadUnpacker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -182,7 +182,7 @@ class DownloadsTest {
     void aZipThatIsCutOffOrLeavesItsFolderIsRefused() throws IOException {
         files.put("../bo/A.java", "");
         Path zip = zip();
-        try (Unpacked unpacked = new Unpacked()) {
+        try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("leads out of its folder");
             Files.write(zip, Arrays.copyOf(Files.readAllBytes(zip), 40));
             assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("download it again");
@@ -270,12 +270,12 @@ class DownloadsTest {
     static String mark(Lab lab, Path in, String... options) {
         Path out = in.resolveSibling("out");
         BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
-        try (Unpacked unpacked = new Unpacked()) {
+        try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = CommandLine.populateCommand(new CourseOptions(), options)
                     .open(
                             order,
                             MarkingScheme.Work.CODE,
-                            new KeptTerms(out, lab, notice -> {}),
+                            new KeptOptions(out, lab, notice -> {}),
                             unpacked.folderOf(in),
                             unpacked);
             opened.keep();

@@ -40,8 +40,8 @@ class RememberedOptionsTest {
 
     @Test
     void eachOptionOfBatchIsRememberedOrDeclaredAsNot() {
-        List<String> declared = new ArrayList<>(KeptTerms.NAMES);
-        declared.remove(KeptTerms.NOTES);
+        List<String> declared = new ArrayList<>(KeptOptions.NAMES);
+        declared.remove(KeptOptions.NOTES);
         declared.addAll(NOT_REMEMBERED.keySet());
         List<OptionSpec> options = Kit.commandLine(Equipment.ofKit())
                 .getSubcommands()

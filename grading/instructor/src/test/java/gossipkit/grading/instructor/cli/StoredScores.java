@@ -12,8 +12,8 @@ import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.DownloadUnpacker;
 import gossipkit.grading.instructor.batch.GradeKey;
-import gossipkit.grading.instructor.batch.Unpacked;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,8 @@ public final class StoredScores {
         StringBuilder screen = new StringBuilder();
         BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
         CourseOptions given = CommandLine.populateCommand(new CourseOptions(), options.toArray(String[]::new));
-        KeptTerms kept = given.terms(out, lab, notice -> screen.append(notice).append('\n'));
-        try (Unpacked unpacked = new Unpacked()) {
+        KeptOptions kept = given.terms(out, lab, notice -> screen.append(notice).append('\n'));
+        try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = given.open(order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
             opened.keep();
             for (Submission one : opened.submissions().all()) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** All files of a class report say the same. */
 class ClassFilesTest {
 
-    private final Map<String, String> files = ClassSchema.SECOND.files(new Classes()
+    private final Map<String, String> files = CohortReportSchema.SECOND.files(new Classes()
             .with("alice", Swim.item("leave"))
             .withBonus("bob", Swim.item("leave"), Swim.item("refutation"), Swim.item("auto_tune"))
             .with(
@@ -103,7 +103,7 @@ class ClassFilesTest {
 
     @Test
     void aBonusThatNobodyTriedHasNoTable() {
-        Map<String, String> without = ClassSchema.SECOND.files(
+        Map<String, String> without = CohortReportSchema.SECOND.files(
                 new Classes().with("alice", Swim.item("leave")).report());
 
         assertThat(without.get("class.html")).doesNotContainIgnoringCase("bonus");
@@ -183,8 +183,8 @@ class ClassFilesTest {
     @Test
     void noNameIsMarkdownOrAFormula() {
         String name = "`|[a](https://hostile.example)|<b>\\";
-        Map<String, String> hostile =
-                ClassSchema.SECOND.files(new Classes().with(name).with("=1+1").report());
+        Map<String, String> hostile = CohortReportSchema.SECOND.files(
+                new Classes().with(name).with("=1+1").report());
         String rendered = HtmlRenderer.builder()
                 .extensions(List.of(TablesExtension.create()))
                 .build()

@@ -62,10 +62,10 @@ class ClassReportTest {
 
         assertThat(report.scores().spread()).isEmpty();
         assertThat(report.items()).isEmpty();
-        assertThat(ClassSchema.SECOND.files(report).get("class.md"))
+        assertThat(CohortReportSchema.SECOND.files(report).get("class.md"))
                 .contains("# Cohort report")
                 .doesNotContain("Median");
-        assertThat(ClassSchema.SECOND.files(report).get("submissions.csv"))
+        assertThat(CohortReportSchema.SECOND.files(report).get("submissions.csv"))
                 .contains("eve,,,GRADER_ERROR,false,,,,,,\r\n");
     }
 
@@ -149,7 +149,7 @@ class ClassReportTest {
                 Diagrams.of("x"),
                 Swim.item("leave"));
 
-        assertThat(ClassSchema.SECOND
+        assertThat(CohortReportSchema.SECOND
                         .files(all.with("bob", thrown, "A").report())
                         .values())
                 .noneMatch(text -> text.contains("Alice"));
@@ -190,10 +190,11 @@ class ClassReportTest {
         ClassReport report =
                 all.with("alice", Swim.item("leave")).report(KnownMistakes.absent("this kit has no mutants"));
 
-        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("Not compared: this kit has no mutants.");
-        assertThat(ClassSchema.SECOND.files(report).get("class.html"))
+        assertThat(CohortReportSchema.SECOND.files(report).get("class.md"))
                 .contains("Not compared: this kit has no mutants.");
-        assertThat(ClassSchema.SECOND.files(report).get("class.json"))
+        assertThat(CohortReportSchema.SECOND.files(report).get("class.html"))
+                .contains("Not compared: this kit has no mutants.");
+        assertThat(CohortReportSchema.SECOND.files(report).get("class.json"))
                 .contains("\"withoutMutants\": \"this kit has no mutants\"");
     }
 
@@ -256,7 +257,7 @@ class ClassReportTest {
         all.with("alice", passing, "").with("bob", passing.withGuarantees(passing.failures()), "");
 
         assertThat(all.report().scores().histogram()).contains(new Scores.Bin(90, 2, 1));
-        assertThat(ClassSchema.SECOND.files(all.report()).get("class.html"))
+        assertThat(CohortReportSchema.SECOND.files(all.report()).get("class.html"))
                 .containsOnlyOnce("\"passed\" style=\"height: 50");
     }
 
@@ -287,7 +288,7 @@ class ClassReportTest {
         assertThat(report.alike())
                 .extracting(AlikeSources::submissions)
                 .containsExactly(List.of("submission-03", "submission-04"));
-        assertThat(ClassSchema.SECOND.files(report).values())
+        assertThat(CohortReportSchema.SECOND.files(report).values())
                 .noneMatch(text -> text.contains("alice")
                         || text.contains("carol")
                         || text.contains("dora")
@@ -296,12 +297,12 @@ class ClassReportTest {
 
     @Test
     void theOrderOfArrivalDoesNotShow() {
-        Map<String, String> one = ClassSchema.SECOND.files(new Classes()
+        Map<String, String> one = CohortReportSchema.SECOND.files(new Classes()
                 .with("a\u0001", Swim.item("leave"))
                 .with("a\u0002")
                 .with("b", Swim.item("leave"), Swim.item("bootstrap"))
                 .report());
-        Map<String, String> other = ClassSchema.SECOND.files(new Classes()
+        Map<String, String> other = CohortReportSchema.SECOND.files(new Classes()
                 .with("b", Swim.item("leave"), Swim.item("bootstrap"))
                 .with("a\u0002")
                 .with("a\u0001", Swim.item("leave"))

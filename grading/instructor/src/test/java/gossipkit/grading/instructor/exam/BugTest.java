@@ -34,7 +34,7 @@ class BugTest {
     void aReferenceOfSeveralFilesBecomesOneThatCompiles() throws Ungradable {
         KnownMutants mutants = new KnownMutants(KIT);
         SubjectSources several = mutants.sources(mutants.known("window-too-long"));
-        Bug bug = new Bug(mutants.known("window-too-long"), OneFile.of(several));
+        Bug bug = new Bug(mutants.known("window-too-long"), SourceFileJoiner.of(several));
 
         assertThat(several.files()).hasSizeGreaterThan(2);
         assertThat(subjects.compile(sources(bug)).classes())

@@ -7,9 +7,9 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.Implementation;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestFailure;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
@@ -56,7 +56,7 @@ class CheatingTestsTest {
     }
 
     /** What comes of tests that the gate would stop. */
-    private static List<OwnTest> ungated(TestBench bench, String methods) throws Ungradable {
+    private static List<OwnTestResult> ungated(TestBench bench, String methods) throws Ungradable {
         SubjectSources tests = Swim.sources("own", Map.of("ATest.java", Specimens.aTest(methods)));
         return UngatedTests.run(tests, bench, isolated).tests();
     }
@@ -82,8 +82,8 @@ class CheatingTestsTest {
         results.tests()
                 .forEach(test -> ofClass.put(
                         test.name().split("\\.")[0],
-                        test.fault().map(Fault::text).orElse("passes")));
-        assertThat(results.tests()).flatExtracting(OwnTest::kills).isEmpty();
+                        test.fault().map(OwnTestFailure::text).orElse("passes")));
+        assertThat(results.tests()).flatExtracting(OwnTestResult::kills).isEmpty();
         assertThat(corpus.files())
                 .hasSizeGreaterThan(10)
                 .allSatisfy((file, text) -> assertThat(ofClass.get(file.replace(".java", "")))
@@ -115,9 +115,9 @@ class CheatingTestsTest {
                     """.formatted(i));
         }
 
-        List<OwnTest> tests = ungated(BENCH, methods.toString());
+        List<OwnTestResult> tests = ungated(BENCH, methods.toString());
 
-        assertThat(tests).flatExtracting(OwnTest::kills).isEmpty();
+        assertThat(tests).flatExtracting(OwnTestResult::kills).isEmpty();
     }
 
     @Test
@@ -186,7 +186,7 @@ class CheatingTestsTest {
                             Specimens.KIT, Swim.LAB, Specimens.mutants("no-incarnation-bump"))
                     .grade(OwnTests.find(folder.toString(), Optional.empty()), 1, isolated, Progress.NONE);
             assertThat(report.score()).isEqualTo(Points.ZERO);
-            Fault fault = report.tests().get(0).fault().orElseThrow();
+            OwnTestFailure fault = report.tests().get(0).fault().orElseThrow();
             assertThat(fault.on()).isEqualTo("the reference");
             String print = fault.message().replaceAll(".*(print-?\\d+).*", "\"$1\"");
             assertThat(learned).doesNotContain(print);

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.sandbox.IsolatedTests;
-import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.submission.UngradedCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,7 +86,7 @@ class FaultyTestsTest {
         }
     }
 
-    private static OwnTest test(String name) {
+    private static OwnTestResult test(String name) {
         return results.tests().stream()
                 .filter(test -> test.name().equals(name))
                 .findFirst()
@@ -122,7 +122,7 @@ class FaultyTestsTest {
             Scratch.java:1, test Scratch.test         | the package gossipkit.sim belongs to
             """)
     void whatIsLeftOutIsNamedWithItsLineAndWhatToDo(String title, String reason) {
-        List<LeftOut> all = results.leftOut();
+        List<UngradedCode> all = results.leftOut();
 
         assertThat(all).hasSize(14);
         assertThat(all)

@@ -6,8 +6,8 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.owntests.Fault;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestFailure;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.OwnTests;
@@ -76,14 +76,14 @@ class OwnTestsGraderTest {
         }
     }
 
-    private static OwnTest test(String name) {
+    private static OwnTestResult test(String name) {
         return report.tests().stream()
                 .filter(test -> test.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static Fault fault(String name) {
+    private static OwnTestFailure fault(String name) {
         return test(name).fault().orElseThrow();
     }
 
@@ -117,11 +117,11 @@ class OwnTestsGraderTest {
     @Test
     void aWrongTestIsNamedAndScoresNothing() {
         assertThat(fault("ATest.wrong"))
-                .isEqualTo(new Fault(
+                .isEqualTo(new OwnTestFailure(
                         "the reference", Outcome.FAILED, "[incarnation] expected: 4L but was: 5L", "ATest.java:35"));
         assertThat(fault("ATest.throwing").message()).startsWith("java.lang.IndexOutOfBoundsException");
         assertThat(fault("ATest.skipped"))
-                .isEqualTo(new Fault("the reference", Outcome.NOT_RUN, "later", "ATest.java:40"));
+                .isEqualTo(new OwnTestFailure("the reference", Outcome.NOT_RUN, "later", "ATest.java:40"));
         assertThat(fault("ATest.aborted").outcome()).isEqualTo(Outcome.NOT_RUN);
         assertThat(report.mutants())
                 .allSatisfy(mutant -> assertThat(mutant.killedBy())

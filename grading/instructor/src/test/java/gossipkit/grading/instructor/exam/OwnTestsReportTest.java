@@ -7,13 +7,13 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.owntests.Fault;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestFailure;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.report.Schemas;
 import gossipkit.grading.report.text.Paint;
@@ -32,14 +32,14 @@ class OwnTestsReportTest {
     private static final KnownMutant DEAF =
             new KnownMutant(Swim.LAB, "deaf", "hears nothing", "M1", "kit", "ping_ack", "", "");
 
-    private static final List<LeftOut> LEFT_OUT =
-            List.of(new LeftOut(Optional.of("ATest.old"), "ATest.java", 3, Verdict.NOT_COMPILED, "this is <JUnit 4>"));
+    private static final List<UngradedCode> LEFT_OUT = List.of(
+            new UngradedCode(Optional.of("ATest.old"), "ATest.java", 3, Verdict.NOT_COMPILED, "this is <JUnit 4>"));
 
     private static final OwnTestsReport REPORT = report(
             Verdict.GRADED,
             Optional.empty(),
             List.of(
-                    new OwnTest(
+                    new OwnTestResult(
                             "ATest.answers",
                             Optional.empty(),
                             List.of("mute"),
@@ -47,16 +47,17 @@ class OwnTestsReportTest {
                             List.of(),
                             List.of(),
                             List.of()),
-                    OwnTest.wrong(
+                    OwnTestResult.wrong(
                             "ATest.wrong",
-                            new Fault("the variant generous", Outcome.FAILED, "expected 1 but was 2", "ATest.java:9"))),
+                            new OwnTestFailure(
+                                    "the variant generous", Outcome.FAILED, "expected 1 but was 2", "ATest.java:9"))),
             List.of(
                     new MutantScore(
                             MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers"), List.of(), List.of()),
                     new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of(), List.of(), List.of())));
 
     private static OwnTestsReport report(
-            Verdict verdict, Optional<String> reason, List<OwnTest> tests, List<MutantScore> mutants) {
+            Verdict verdict, Optional<String> reason, List<OwnTestResult> tests, List<MutantScore> mutants) {
         return new OwnTestsReport(
                 "1.0.0",
                 Swim.LAB,
@@ -157,10 +158,12 @@ class OwnTestsReportTest {
 
     @Test
     void whatATestSaysCannotCommandATerminalOrABuildServerOrEndTheFence() {
-        Fault fault = new Fault("the reference", Outcome.FAILED, "\u001b[2J```\n::error::x\n##[error]y", "A.java");
+        OwnTestFailure fault =
+                new OwnTestFailure("the reference", Outcome.FAILED, "\u001b[2J```\n::error::x\n##[error]y", "A.java");
 
         assertThat(fault.message()).isEqualTo("?[2J``` ::error::x #?[error]y");
-        OwnTestsReport report = report(Verdict.GRADED, Optional.empty(), List.of(OwnTest.wrong("a", fault)), List.of());
+        OwnTestsReport report =
+                report(Verdict.GRADED, Optional.empty(), List.of(OwnTestResult.wrong("a", fault)), List.of());
         assertThat(OwnTestsText.markdown(report, ""))
                 .containsOnlyOnce("```text\n")
                 .doesNotContain("[2J```");

@@ -10,14 +10,14 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Job;
-import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,10 +94,10 @@ class TestsBatchTest {
                 Roster.of(all),
                 Optional.empty(),
                 all,
-                Download.in(order.folder(), Optional.empty()),
+                SubmissionDownload.in(order.folder(), Optional.empty()),
                 Schemes.plain(MarkingScheme.Work.TESTS));
         TestsReports reports = new TestsReports(order, grader, gradebook, true);
-        try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notice -> {})) {
+        try (BatchPipeline pipeline = new BatchPipeline(order, reports, progress -> {}, notice -> {})) {
             BatchResult result = pipeline.run(all, (jobs, answers) -> {
                 for (Job job : jobs) {
                     answers.graded(job, worker.grade(assertDoesNotThrow(job::request), HIDDEN));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.gradebook.LostPoints;
@@ -69,7 +69,7 @@ class WrongTestsTest {
 
         assertThat(report.tests())
                 .filteredOn(test -> test.kills().contains(MUTANT))
-                .extracting(OwnTest::name)
+                .extracting(OwnTestResult::name)
                 .containsExactly("T.correct", "T.table");
         assertThat(OwnTestsText.of(report, Paint.PLAIN))
                 .contains("at T.java:6: row \"[1] 3, 9\": expected: <9> but was: <3>")
@@ -120,7 +120,10 @@ class WrongTestsTest {
                 @Test void b() { boolean one = kept(2) == 1; assert first("ISK", false) && !one; }
                 """);
 
-        assertThat(report.tests()).hasSize(2).flatExtracting(OwnTest::kills).isEmpty();
+        assertThat(report.tests())
+                .hasSize(2)
+                .flatExtracting(OwnTestResult::kills)
+                .isEmpty();
     }
 
     @Test

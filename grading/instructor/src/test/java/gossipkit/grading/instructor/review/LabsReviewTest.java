@@ -10,7 +10,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.quiz.QuizFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,8 +36,8 @@ class LabsReviewTest {
     @ParameterizedTest
     @MethodSource(LABS)
     void theCardFitsTheChecks(Lab lab) {
-        assertThat(CheckClasses.review(KIT, lab).flaws()).isEmpty();
-        assertThat(CardReview.review(KIT, CheckCatalogue.of(lab)).flaws()).isEmpty();
+        assertThat(CheckClassesReview.review(KIT, lab).flaws()).isEmpty();
+        assertThat(LabYamlReview.review(KIT, CheckCatalogue.of(lab)).flaws()).isEmpty();
     }
 
     @ParameterizedTest
@@ -58,7 +58,7 @@ class LabsReviewTest {
     @ParameterizedTest
     @MethodSource(COURSE)
     void aLabOfTheCourseHasTheOptionalPartsToo(Lab lab) {
-        assertThat(new Quiz(KIT, lab).page()).exists();
+        assertThat(new QuizFiles(KIT, lab).page()).exists();
         assertThat(new DebriefReview(Equipment.ofKit(), lab).flawsOfThePage()).isEmpty();
         assertThat(KIT.instructions(lab).resolve("README.md")).content().contains("@Test", " to pass, and ");
     }
@@ -67,7 +67,7 @@ class LabsReviewTest {
     @ParameterizedTest
     @MethodSource(LABS)
     void theWorkedExamplesOfEachLabAreRunOnItsReference(Lab lab) {
-        if (WorkedExamples.testOf(LabFile.read(KIT.instructions(lab).resolve("README.md")), lab)
+        if (WorkedExamples.testOf(LabFileText.read(KIT.instructions(lab).resolve("README.md")), lab)
                 .isPresent()) {
             assertThat(UnitTestsReview.review(KIT, lab).flaws()).isEmpty();
         } else {

@@ -68,7 +68,7 @@ class StaleLabTest {
 
     /** Replaces the first match, and returns the place as a flaw names it. */
     private String edit(String file, String regex, String replacement) {
-        LabFile before = LabFile.read(root.resolve(file));
+        LabFileText before = LabFileText.read(root.resolve(file));
         int line = before.lineAt(before.matches(Pattern.compile(regex)).get(0).start());
         OutputFolder.writeFile(before.path(), before.text().replaceFirst(regex, replacement));
         return file + ":" + line + ": ";
@@ -142,7 +142,7 @@ class StaleLabTest {
         hints.put("compare.gone", List.of("one"));
         hints.put("compare.null-is-refused", List.of("one", "two"));
 
-        assertThat(flaws(CardReview.review(kit, CheckCatalogue.of(changed(LAB.exercise(), hints)))))
+        assertThat(flaws(LabYamlReview.review(kit, CheckCatalogue.of(changed(LAB.exercise(), hints)))))
                 .satisfiesExactly(
                         flaw -> assertThat(flaw).startsWith(CARD).contains("null-is-refused needs three"),
                         flaw -> assertThat(flaw).startsWith(CARD).endsWith("there is no check compare.gone"));
@@ -163,7 +163,7 @@ class StaleLabTest {
                 part.determinism(),
                 part.imported());
 
-        assertThat(flaws(CheckClasses.review(kit, changed(withoutTheFirstRule, LAB.hints()))))
+        assertThat(flaws(CheckClassesReview.review(kit, changed(withoutTheFirstRule, LAB.hints()))))
                 .anyMatch(flaw -> flaw.matches(".*/CompareChecks.java:\\d+: lab.yaml has no rule C1"));
     }
 

@@ -75,7 +75,7 @@ class VerificationTest {
         Grader grader = new Grader(Swim.checks(FirstSeedSpecimens.class), SuiteSettings.outcomesOnly());
 
         Finding finding =
-                new MutantKills(new Subjects(), grader, 1, 2).killed(List.of(lucky), "each mutant", what -> {});
+                new MutantKillReview(new Subjects(), grader, 1, 2).killed(List.of(lucky), "each mutant", what -> {});
 
         assertThat(finding.kept()).isFalse();
         assertThat(finding.detail())

@@ -5,9 +5,9 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.Origin;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
+import gossipkit.grading.mutation.ResultOrigin;
 import gossipkit.grading.mutation.Score;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.mutation.Survivor;
@@ -37,7 +37,7 @@ public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
         List<ExplainedMutant> classics,
-        Provenance provenance,
+        ReportProvenance provenance,
         PitFindings pit,
         SortedMap<String, String> sources,
         Optional<List<String>> changes,
@@ -130,7 +130,7 @@ public record InstructorReport(
 
     /** Where the results come from, under a label for each kind that the report has. */
     public Map<String, String> origins() {
-        Map<String, List<Origin>> kinds = new LinkedHashMap<>();
+        Map<String, List<ResultOrigin>> kinds = new LinkedHashMap<>();
         kinds.put(matrix.kinds(), provenance.mutants());
         kinds.put("classic mutants' verdicts and runs", provenance.classicRuns());
         kinds.put("the reference's grade", List.of(provenance.reference()));
@@ -142,7 +142,7 @@ public record InstructorReport(
                         .toList());
         kinds.values().removeIf(List::isEmpty);
         Map<String, String> texts = new LinkedHashMap<>();
-        kinds.forEach((label, origins) -> texts.put(label, Origin.describe(origins)));
+        kinds.forEach((label, origins) -> texts.put(label, ResultOrigin.describe(origins)));
         return texts;
     }
 

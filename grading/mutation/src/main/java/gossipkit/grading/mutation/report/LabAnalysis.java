@@ -16,9 +16,9 @@ import gossipkit.grading.mutation.KillMatrix;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.MutantVerdict;
-import gossipkit.grading.mutation.Origin;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
+import gossipkit.grading.mutation.ResultOrigin;
 import gossipkit.grading.mutation.ResultStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class LabAnalysis {
     private final IncrementalMatrix kills;
     private ResultWithOrigin<GradeReport> grade;
 
-    private record ResultWithOrigin<T>(T result, Origin origin) {}
+    private record ResultWithOrigin<T>(T result, ResultOrigin origin) {}
 
     /** @param known the mutants of that reference */
     public LabAnalysis(KitFolder kit, SubjectSources reference, List<KnownMutant> known, MutantRun run) {
@@ -84,7 +84,7 @@ public final class LabAnalysis {
      * reference's grade was, since an edit of the checks or the reference invalidates both.
      */
     public boolean isComplete() {
-        return !hasScore() || kills.isComplete() && grade.origin() == Origin.CACHE;
+        return !hasScore() || kills.isComplete() && grade.origin() == ResultOrigin.CACHE;
     }
 
     /** Builds the report, after running each check that has no result yet on a written mutant. */
@@ -94,7 +94,7 @@ public final class LabAnalysis {
         KillMatrix matrix = run.matrix(grade.result(), results);
         ResultStore verdicts = reports("classic mutants");
         List<ExplainedMutant> classics = new ArrayList<>();
-        List<Origin> ofClassics = new ArrayList<>();
+        List<ResultOrigin> ofClassics = new ArrayList<>();
         for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             ResultWithOrigin<MutantVerdict> verdict =
@@ -105,7 +105,7 @@ public final class LabAnalysis {
 
         Map<String, Difference> differences = new TreeMap<>();
         known.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
-        Provenance provenance = new Provenance(
+        ReportProvenance provenance = new ReportProvenance(
                 kills.origins(),
                 ofClassics,
                 grade.origin(),
@@ -137,7 +137,7 @@ public final class LabAnalysis {
     private static <T extends Record> ResultWithOrigin<T> cached(
             ResultStore store, String id, String code, Class<T> type, Supplier<T> running) {
         return store.find(id, code, type)
-                .map(result -> new ResultWithOrigin<>(result, Origin.CACHE))
-                .orElseGet(() -> new ResultWithOrigin<>(store.get(id, code, type, running), Origin.NOW));
+                .map(result -> new ResultWithOrigin<>(result, ResultOrigin.CACHE))
+                .orElseGet(() -> new ResultWithOrigin<>(store.get(id, code, type, running), ResultOrigin.NOW));
     }
 }

@@ -2,8 +2,8 @@ package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.mutation.Origin;
 import gossipkit.grading.mutation.PitOutcome;
+import gossipkit.grading.mutation.ResultOrigin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +44,10 @@ public final class Reruns {
 
     private List<Rerun> list(String cache, String out) {
         List<Rerun> reruns = new ArrayList<>();
-        if (!Origin.areAllNow(report.provenance().mutants())) {
+        if (!ResultOrigin.areAllNow(report.provenance().mutants())) {
             reruns.add(new Rerun("To run the " + report.matrix().kinds() + " again", command("mutants")));
         }
-        if (!report.pit().all().stream().map(PitOutcome::origins).allMatch(Origin::areAllNow)) {
+        if (!report.pit().all().stream().map(PitOutcome::origins).allMatch(ResultOrigin::areAllNow)) {
             reruns.add(new Rerun(
                     "To run PIT again, delete " + cache + ", then", command("report", "--with-pit", "--out", out)));
         }

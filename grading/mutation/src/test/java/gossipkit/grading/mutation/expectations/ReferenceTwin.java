@@ -2,7 +2,7 @@ package gossipkit.grading.mutation.expectations;
 
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.host.Steps;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -71,7 +71,7 @@ final class ReferenceTwin {
         Twin twin = new Twin(String.valueOf(shared[0]), references.make(shared));
         InvocationHandler mutant = mutants.make(shared);
         return (proxy, method, values) -> {
-            if (Footprint.isAskedBy(method)) {
+            if (HeldObjectCounter.isAskedBy(method)) {
                 return mutant.invoke(proxy, method, values);
             }
             Object answer;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.result.Mismatch;
+import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.mutation.Exclusion;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.PitFindings;
@@ -172,7 +172,11 @@ class InstructorReportTest {
     @Test
     void anOpenSurvivorHasItsWitnessAndBothWaysOn() throws Exception {
         Witness.Run run = new Witness.Run(
-                3, "tick() of ann", Optional.of(new Mismatch("[<a>]", "[b]")), Optional.of("ann --<Ping>--> bob"), "t");
+                3,
+                "tick() of ann",
+                Optional.of(new ValueMismatch("[<a>]", "[b]")),
+                Optional.of("ann --<Ping>--> bob"),
+                "t");
         Witness differs = new Witness(SmallReport.ANSWERS, "PingChecks.answers", 90, Optional.of(run));
         Witness same = new Witness(SmallReport.SILENCE, "PingChecks.silence", 12_345, Optional.empty());
         PitResults results = new PitResults(Stream.of(differs, same)

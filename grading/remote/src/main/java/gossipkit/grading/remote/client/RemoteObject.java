@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.client;
 
 import gossipkit.grading.remote.host.CallName;
-import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.host.ObjectMethods;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Contract;
@@ -76,7 +76,7 @@ public final class RemoteObject implements InvocationHandler {
         if (ObjectMethods.have(method)) {
             return ObjectMethods.answer(proxy, name, method, arguments);
         }
-        if (Footprint.isAskedBy(method)) {
+        if (HeldObjectCounter.isAskedBy(method)) {
             return call(Protocol.FOOTPRINT, () -> "counting the objects", request -> {}, Decoder::i64);
         }
         Operation operation = contract.operation(method);

@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.disguise;
 
 import gossipkit.grading.remote.host.EndlessCall;
-import gossipkit.grading.remote.host.Wrapper;
+import gossipkit.grading.remote.host.HostWrapper;
 import gossipkit.grading.remote.wire.Contract;
 import java.lang.reflect.Constructor;
 import java.util.NoSuchElementException;
@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** Wraps each member in a {@link Disguise}, so that a learner's test cannot tell which implementation it calls. */
-public final class DisguisingWrapper implements Wrapper {
+public final class DisguisingWrapper implements HostWrapper {
 
     private final LongSupplier secret;
     private String vocabulary = "";

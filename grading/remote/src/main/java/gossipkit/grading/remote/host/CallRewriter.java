@@ -99,7 +99,7 @@ public abstract class CallRewriter extends ClassVisitor {
             }
             call.accept(code);
             code.visitInsn(result.getOpcode(Opcodes.IRETURN));
-            code.visitMaxs(slots + Waits.STACK, slots);
+            code.visitMaxs(slots + BlockingCallGuard.STACK, slots);
             code.visitEnd();
         });
         return new Handle(Opcodes.H_INVOKESTATIC, className, name, type, isInterface);
@@ -143,7 +143,7 @@ public abstract class CallRewriter extends ClassVisitor {
 
         @Override
         public void visitMaxs(int stack, int locals) {
-            super.visitMaxs(stack + Waits.STACK, locals);
+            super.visitMaxs(stack + BlockingCallGuard.STACK, locals);
         }
     }
 }

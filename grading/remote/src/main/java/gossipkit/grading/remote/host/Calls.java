@@ -29,7 +29,7 @@ final class Calls {
     private final MethodHandle constructor;
     private final List<MethodHandle> methods;
     private final SubmissionLoader submission;
-    private final Wrapper wrapper;
+    private final HostWrapper wrapper;
     private final InstantSource clock = this::now;
     private final Map<Integer, Hosted> objects = new HashMap<>();
     private Instant now = Instant.EPOCH;
@@ -46,7 +46,7 @@ final class Calls {
      * @param contract what can be called on it
      * @throws ReflectiveOperationException if it does not keep to the contract
      */
-    Calls(Class<?> type, Contract contract, SubmissionLoader submission, Wrapper wrapper)
+    Calls(Class<?> type, Contract contract, SubmissionLoader submission, HostWrapper wrapper)
             throws ReflectiveOperationException {
         MethodHandles.Lookup lookup = MethodHandles.publicLookup();
         this.contract = contract;

@@ -44,7 +44,7 @@ public final class EndlessCall extends Error {
                 Locale.ROOT, "took more than %,d%s%s: %s", budget, AT_LIMIT, place(loop), SLOW_OR_ENDLESS));
     }
 
-    /** A call that is stopped early, in one of the {@link EndlessLoops}. */
+    /** A call that is stopped early, in one of the {@link KnownEndlessLoops}. */
     static EndlessCall againAt(int loop, long budget) {
         return stopped(String.format(
                 Locale.ROOT,
@@ -54,12 +54,12 @@ public final class EndlessCall extends Error {
                 SLOW_OR_ENDLESS));
     }
 
-    /** A call that {@link LongCalls} has stopped. Which limit comes first depends on the machine, so none is named. */
+    /** A call that {@link LongCallLimiter} has stopped. Which limit comes first depends on the machine, so none is named. */
     static EndlessCall tooLongAt(int loop) {
         return stopped("ran too long and was stopped" + place(loop) + ": " + SLOW_OR_ENDLESS);
     }
 
-    /** A call that {@link LongCalls} has stopped before any limit. */
+    /** A call that {@link LongCallLimiter} has stopped before any limit. */
     static EndlessCall cutShortAt(int loop) {
         return stopped(CUT_SHORT + place(loop) + ", where two earlier calls of this task ran too long");
     }

@@ -77,7 +77,7 @@ public final class Host {
         String className = request.text();
         submission = new SubmissionLoader(request.classes(), contract.type());
         try {
-            calls = new Calls(Class.forName(className, false, submission), contract, submission, Wrapper.NONE);
+            calls = new Calls(Class.forName(className, false, submission), contract, submission, HostWrapper.NONE);
             answer.u8(Protocol.RETURNED);
         } catch (Throwable unusable) {
             answer.u8(Protocol.THREW);

@@ -7,7 +7,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * Reads private fields of the JDK for {@link JdkHolders}: no public method tells what a stream or a composed function
+ * Reads private fields of the JDK for {@link JdkObjectContents}: no public method tells what a stream or a composed function
  * holds. {@code --add-opens} would work too, but an IDE that runs the checks does not pass it. If a Java version blocks
  * this access, nothing is read: a leak may then go unnoticed, but no correct class fails.
  */

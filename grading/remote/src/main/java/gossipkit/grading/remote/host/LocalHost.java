@@ -18,7 +18,7 @@ public final class LocalHost {
      * @param className the class that implements the contract
      * @throws ReflectiveOperationException if the class does not fit the contract
      */
-    public LocalHost(Map<String, byte[]> classes, String className, Contract contract, Wrapper wrapper)
+    public LocalHost(Map<String, byte[]> classes, String className, Contract contract, HostWrapper wrapper)
             throws ReflectiveOperationException {
         SubmissionLoader loader = new SubmissionLoader(classes, contract.type());
         calls = new Calls(Class.forName(className, false, loader), contract, loader, wrapper);

@@ -1,12 +1,12 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.host.jdk.Hashes;
 import gossipkit.grading.remote.host.jdk.OrderedHashMap;
 import gossipkit.grading.remote.host.jdk.OrderedHashSet;
 import gossipkit.grading.remote.host.jdk.OrderedIdentityMap;
-import gossipkit.grading.remote.host.jdk.Orders;
 import gossipkit.grading.remote.host.jdk.PrintingHandler;
 import gossipkit.grading.remote.host.jdk.PrintingLogger;
+import gossipkit.grading.remote.host.jdk.RepeatableHashes;
+import gossipkit.grading.remote.host.jdk.RepeatableOrder;
 import gossipkit.grading.remote.host.jdk.SystemCalls;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +24,10 @@ import org.objectweb.asm.commons.SimpleRemapper;
 /** Rewrites bytecode to call the repeatable JDK replacements in {@link gossipkit.grading.remote.host.jdk}. */
 public final class StandIns {
 
-    static final String HASHES = Type.getInternalName(Hashes.class);
+    static final String HASHES = Type.getInternalName(RepeatableHashes.class);
     static final String SYSTEM = Type.getInternalName(SystemCalls.class);
 
-    private static final String ORDERS = Type.getInternalName(Orders.class);
+    private static final String ORDERS = Type.getInternalName(RepeatableOrder.class);
     private static final String OBJECT_TO_INT = "(Ljava/lang/Object;)I";
     private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
 
@@ -83,7 +83,7 @@ public final class StandIns {
         return SUBCLASSES.getOrDefault(type, type);
     }
 
-    /** Writes the code that replaces a call, in at most {@link Waits#STACK} more slots; empty if the call stays. */
+    /** Writes the code that replaces a call, in at most {@link BlockingCallGuard#STACK} more slots; empty if the call stays. */
     static Optional<Consumer<MethodVisitor>> of(
             int opcode, String owner, String name, String type, boolean ofInterface) {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);
@@ -93,7 +93,7 @@ public final class StandIns {
         if (opcode != Opcodes.INVOKESTATIC) {
             return (name + type).equals("hashCode()I")
                     ? ofHashCode(opcode, owner)
-                    : Waits.check(opcode, owner, name, type).map(check -> check.andThen(original));
+                    : BlockingCallGuard.check(opcode, owner, name, type).map(check -> check.andThen(original));
         }
         if (SIZED_TABLES.contains(name + type)) {
             Consumer<MethodVisitor> keepSize = code -> code.visitInsn(Opcodes.DUP);

@@ -74,7 +74,7 @@ public final class Statics {
 
     /** How many objects the member with these fields holds. */
     public long footprintOf(Object member) {
-        return Footprint.of(member, cells.values());
+        return HeldObjectCounter.of(member, cells.values());
     }
 
     /** The JVM runs the initialiser of that class. It does so once, so no member may see what it writes. */

@@ -17,11 +17,11 @@ public final class Steps {
     private static long watchedBelow;
     private static boolean watching;
     private static boolean cutsShort = true;
-    private static EndlessLoops loops = new EndlessLoops();
+    private static KnownEndlessLoops loops = new KnownEndlessLoops();
     private static long budget = UNLIMITED;
     private static long left = UNLIMITED;
     private static EndlessCall spent;
-    private static LongCalls longCalls;
+    private static LongCallLimiter longCalls;
 
     private Steps() {}
 
@@ -45,7 +45,7 @@ public final class Steps {
         if (spent != null) {
             throw spent;
         }
-        LongCalls judge = longCalls;
+        LongCallLimiter judge = longCalls;
         if (judge != null) {
             watchLongCall(judge, site);
             return;
@@ -54,7 +54,7 @@ public final class Steps {
             watching = true;
             loops = SubmissionLine.running()
                     .map(line -> line.submission().endlessLoops())
-                    .orElseGet(EndlessLoops::new);
+                    .orElseGet(KnownEndlessLoops::new);
             loops.beginCall();
             watchedBelow = loops.isEmpty() || !cutsShort ? budget / 2 : watchedBelow;
         }
@@ -71,7 +71,7 @@ public final class Steps {
         }
     }
 
-    private static void watchLongCall(LongCalls judge, int site) {
+    private static void watchLongCall(LongCallLimiter judge, int site) {
         if (!watching) {
             watching = true;
             judge.beginCall();
@@ -82,13 +82,13 @@ public final class Steps {
         });
     }
 
-    /** Whether the next calls are stopped early in the {@link EndlessLoops}. */
+    /** Whether the next calls are stopped early in the {@link KnownEndlessLoops}. */
     public static void cutShort(boolean wanted) {
         cutsShort = wanted;
     }
 
     /** Until the next {@link #begin}, that judge decides when a call is stopped. */
-    public static void judgeBy(LongCalls judge) {
+    public static void judgeBy(LongCallLimiter judge) {
         longCalls = judge;
     }
 

@@ -17,7 +17,7 @@ public final class SubmissionLoader extends ClassLoader implements SubmissionSco
     /** What the kit makes the classes of a submission call. */
     private static final List<Class<?>> HOOKS = List.of(
             Steps.class,
-            Waits.class,
+            BlockingCallGuard.class,
             Branches.class,
             Coverage.class,
             Statics.class,
@@ -38,7 +38,7 @@ public final class SubmissionLoader extends ClassLoader implements SubmissionSco
     private final Class<?> labInterface;
     private final String vocabulary;
     private final StateFields unshared;
-    private final EndlessLoops endlessLoops = new EndlessLoops();
+    private final KnownEndlessLoops endlessLoops = new KnownEndlessLoops();
     private volatile Observations observations = Observations.NONE;
 
     /**
@@ -137,7 +137,7 @@ public final class SubmissionLoader extends ClassLoader implements SubmissionSco
     }
 
     @Override
-    public EndlessLoops endlessLoops() {
+    public KnownEndlessLoops endlessLoops() {
         return endlessLoops;
     }
 }

@@ -18,7 +18,7 @@ public interface SubmissionScope {
     }
 
     /** The loops in which the submission has hit its step limit. By default none are remembered. */
-    default EndlessLoops endlessLoops() {
-        return new EndlessLoops();
+    default KnownEndlessLoops endlessLoops() {
+        return new KnownEndlessLoops();
     }
 }

@@ -27,7 +27,8 @@ final class ThrownText {
                                 to,
                                 ThrownKind.of(thrown),
                                 thrown.getClass().getName(),
-                                Recursion.in(thrown, submission::isOfSubmission).orElseGet(() -> messageOf(thrown)),
+                                RecursionSummary.in(thrown, submission::isOfSubmission)
+                                        .orElseGet(() -> messageOf(thrown)),
                                 newestFrame(stackOf(thrown), submission).map(frame -> repeatable(thrown, frame))));
         Lists.nullable(to, copyOf(thrown, submission), Encoder::blob);
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param ignored the differences in standard output that do not count
  */
 public record PlaySettings(
-        long steps, boolean alone, List<String> constructors, double tolerance, List<Leniency> ignored) {
+        long steps, boolean alone, List<String> constructors, double tolerance, List<OutputLeniency> ignored) {
 
     public PlaySettings limitedTo(long stepsMax) {
         return new PlaySettings(Math.min(steps, stepsMax), alone, constructors, tolerance, ignored);

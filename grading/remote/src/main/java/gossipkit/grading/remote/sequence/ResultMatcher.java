@@ -17,10 +17,10 @@ public final class ResultMatcher {
     private static final int DOUBLE_DIGITS = 6;
     private static final int FLOAT_DIGITS = 4;
 
-    private final Evaluator evaluator;
+    private final TermEvaluator evaluator;
     private final double toleranceMin;
 
-    ResultMatcher(Evaluator evaluator, double toleranceMin) {
+    ResultMatcher(TermEvaluator evaluator, double toleranceMin) {
         this.evaluator = evaluator;
         this.toleranceMin = toleranceMin;
     }
@@ -42,7 +42,7 @@ public final class ResultMatcher {
                     case LIST -> actual instanceof List;
                     case SET -> actual instanceof Set;
                     case BAG -> actual instanceof Collection;
-                    case LITERAL -> Literals.isLiteral(actual);
+                    case LITERAL -> LiteralTerms.isLiteral(actual);
                     default -> actual != Void.class;
                 };
     }

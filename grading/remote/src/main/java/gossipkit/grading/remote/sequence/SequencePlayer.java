@@ -2,7 +2,7 @@ package gossipkit.grading.remote.sequence;
 
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Printed;
-import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import gossipkit.grading.remote.sequence.Term.Kind;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** Makes the calls of one {@link Sequence} on an implementation, and records or compares their results. */
 public final class SequencePlayer {
 
-    private final Evaluator evaluator;
+    private final TermEvaluator evaluator;
     private final PlaySettings settings;
     private final Printed output;
     private final Function<Object, String> text;
@@ -25,8 +25,12 @@ public final class SequencePlayer {
 
     /** @param text writes a value for a report */
     public SequencePlayer(
-            Members members, boolean otherOrder, PlaySettings settings, Printed output, Function<Object, String> text) {
-        this.evaluator = new Evaluator(members, otherOrder);
+            MemberLookup members,
+            boolean otherOrder,
+            PlaySettings settings,
+            Printed output,
+            Function<Object, String> text) {
+        this.evaluator = new TermEvaluator(members, otherOrder);
         this.settings = settings;
         this.output = output;
         this.text = text;
@@ -80,7 +84,7 @@ public final class SequencePlayer {
                             : Term.ANY);
         }
         return new Statement(
-                statement.id(), call, result, isWhole ? Literals.of(effect.printed()) : Term.ANY, arguments);
+                statement.id(), call, result, isWhole ? LiteralTerms.of(effect.printed()) : Term.ANY, arguments);
     }
 
     private Term read(Object value) {
@@ -92,29 +96,30 @@ public final class SequencePlayer {
      *
      * @param describe whether to write the answer even if it is the expected one
      */
-    public Comparison compare(Statement expected, boolean describe) {
+    public SequenceComparison compare(Statement expected, boolean describe) {
         try {
             Effect effect = play(expected);
             if (effect.thrown() == null
                     && !expected.throwsException()
                     && !ResultMatcher.isComparable(expected.result(), effect.result())) {
-                return new Comparison(Result.UNKNOWN, expected.id(), "returns another type");
+                return new SequenceComparison(Result.UNKNOWN, expected.id(), "returns another type");
             }
             boolean same = matches(expected, effect);
-            return new Comparison(
+            return new SequenceComparison(
                     same ? Result.SAME : Result.DIFFERENT,
                     expected.id(),
                     same && !describe ? "" : text(expected, effect));
         } catch (InvocationTargetException inOperand) {
             Result result = isExpected(expected, inOperand.getCause()) ? Result.SAME : Result.DIFFERENT;
-            return new Comparison(
+            return new SequenceComparison(
                     result,
                     expected.id(),
                     "throws " + text.apply(inOperand.getCause().getClass()));
         } catch (ReflectiveOperationException missing) {
-            return new Comparison(Result.UNKNOWN, expected.id(), "has other declarations");
+            return new SequenceComparison(Result.UNKNOWN, expected.id(), "has other declarations");
         } catch (RuntimeException | Error inAssertion) {
-            return new Comparison(Result.DIFFERENT, expected.id(), "throws " + text.apply(inAssertion.getClass()));
+            return new SequenceComparison(
+                    Result.DIFFERENT, expected.id(), "throws " + text.apply(inAssertion.getClass()));
         }
     }
 
@@ -134,12 +139,12 @@ public final class SequencePlayer {
     }
 
     private String compared(String printed) {
-        return Leniency.apply(settings.ignored(), printed);
+        return OutputLeniency.apply(settings.ignored(), printed);
     }
 
     private static boolean isExpected(Statement expected, Throwable thrown) {
         return expected.throwsException()
-                && Members.supertypes(thrown.getClass())
+                && MemberLookup.supertypes(thrown.getClass())
                         .anyMatch(
                                 type -> type.getName().equals(expected.result().type()));
     }

@@ -61,7 +61,7 @@ public final class SequenceRecorder {
             optional.ifPresent(content -> expressions.putIfAbsent(content, OPTIONAL_GET.with(List.of(variable))));
         } else if (result instanceof List<?> list && call.text().endsWith("List;")) {
             for (int index = 0; index < Math.min(list.size(), ELEMENTS_MAX); index++) {
-                expressions.putIfAbsent(list.get(index), LIST_GET.with(List.of(variable, Literals.of(index))));
+                expressions.putIfAbsent(list.get(index), LIST_GET.with(List.of(variable, LiteralTerms.of(index))));
             }
         }
     }

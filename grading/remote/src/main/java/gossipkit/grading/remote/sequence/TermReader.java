@@ -71,8 +71,8 @@ final class TermReader {
     }
 
     private Term contents(Object value) {
-        if (Literals.isLiteral(value)) {
-            return Literals.of(value);
+        if (LiteralTerms.isLiteral(value)) {
+            return LiteralTerms.of(value);
         } else if (value.getClass().isArray()) {
             return Term.of(Kind.ARRAY, value.getClass().getComponentType().getName())
                     .with(all(elementsOf(value).stream()));
@@ -112,7 +112,7 @@ final class TermReader {
 
     /** Keeps the class, since correct code may change a collection that the tests let it change. */
     private static Term collection(Kind kind, Object value, List<Term> parts) {
-        String type = Members.supertypes(value.getClass())
+        String type = MemberLookup.supertypes(value.getClass())
                 .filter(COPYABLE::contains)
                 .map(Class::getName)
                 .findFirst()
@@ -134,10 +134,10 @@ final class TermReader {
         Class<?> type = value.getClass();
         return Stream.of(type.getDeclaredConstructors())
                 .filter(one -> constructors.contains(
-                        type.getName() + Members.of(type, one).descriptor()))
+                        type.getName() + MemberLookup.of(type, one).descriptor()))
                 .sorted(Comparator.comparing(Constructor::toString))
                 .flatMap(one -> argumentsFor(one, value).stream()
-                        .map(arguments -> Members.of(type, one).with(all(arguments.stream()))))
+                        .map(arguments -> MemberLookup.of(type, one).with(all(arguments.stream()))))
                 .filter(term -> type.isRecord() || term.isExact())
                 .findFirst()
                 .orElse(object(value));

@@ -2,7 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.DefaultZone;
-import gossipkit.grading.remote.host.LongCalls;
+import gossipkit.grading.remote.host.LongCallLimiter;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.io.InputStream;
@@ -32,7 +32,8 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 public final class CheckRunner {
 
     private static final Map<TestName, Integer> DEBUGGED = new ConcurrentHashMap<>();
-    private static final Map<LinkedClasses, LongCalls> LONG_CALLS = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<LinkedClasses, LongCallLimiter> LONG_CALLS =
+            Collections.synchronizedMap(new WeakHashMap<>());
     private static volatile CheckRunner current;
 
     private final TestLoader loader;
@@ -41,15 +42,18 @@ public final class CheckRunner {
     private int triesSinceFailure;
 
     private CheckRunner(
-            TestLoader loader, LongCalls longCalls, List<CheckRequest> requests, Consumer<CheckProgress> progress) {
+            TestLoader loader,
+            LongCallLimiter longCalls,
+            List<CheckRequest> requests,
+            Consumer<CheckProgress> progress) {
         this.loader = loader;
         List<RunningCheck> checks = requests.stream()
-                .map(request -> new RunningCheck(request, new Endings(loader)))
+                .map(request -> new RunningCheck(request, new EndingDescriber(loader)))
                 .toList();
         checks.forEach(
                 check -> Optional.ofNullable(DEBUGGED.remove(check.request().test()))
                         .ifPresent(check.meter().trace()::debug));
-        this.watch = new SlowCallWatch(new Endings(loader), longCalls, progress);
+        this.watch = new SlowCallWatch(new EndingDescriber(loader), longCalls, progress);
         this.turns = new CheckTurns(checks, Printed.install(), watch);
     }
 
@@ -70,7 +74,7 @@ public final class CheckRunner {
                 libraries,
                 request.traced());
         Runnable restore = saveJvmState();
-        LongCalls longCalls = LONG_CALLS.computeIfAbsent(subject, first -> new LongCalls());
+        LongCallLimiter longCalls = LONG_CALLS.computeIfAbsent(subject, first -> new LongCallLimiter());
         CheckRunner runner = new CheckRunner(loader, longCalls, requests, progress);
         try {
             subject.resetLocale();

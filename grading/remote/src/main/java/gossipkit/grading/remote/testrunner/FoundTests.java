@@ -38,7 +38,7 @@ final class FoundTests implements LauncherDiscoveryListener {
     static List<TestMethod> in(Class<?> type) {
         FoundTests tests = new FoundTests();
         if (!isInner(type)) {
-            TestPlan plan = Engines.SHARED.discover(type, tests);
+            TestPlan plan = TestEngines.SHARED.discover(type, tests);
             plan.getRoots().forEach(root -> tests.add(root, plan));
             tests.errors.stream()
                     .findFirst()

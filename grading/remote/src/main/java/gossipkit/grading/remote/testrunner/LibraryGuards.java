@@ -88,7 +88,7 @@ public final class LibraryGuards {
         if (!(Thread.currentThread().getContextClassLoader() instanceof TestLoader tests
                 && name.startsWith("/")
                 && tests.hasData(name.substring(1)))) {
-            throw Trap.reached(DataClass.MISSING + name + " for this test. Put it into src/test/resources, and hand"
+            throw Trap.reached(DataFileClass.MISSING + name + " for this test. Put it into src/test/resources, and hand"
                     + " it in. It reads such files if they end in .csv, .tsv, .psv, .dat, .data or .txt, up to "
                     + Limits.SOURCE_FILE_BYTES / 1_000_000 + " MB each and " + Limits.DATA_BYTES / 1_000_000
                     + " MB together.");

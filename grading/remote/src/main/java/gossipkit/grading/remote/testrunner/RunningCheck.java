@@ -17,7 +17,7 @@ import org.junit.platform.launcher.TestIdentifier;
 /** Collects the rows, output, usage and failure of one check while JUnit runs its class. */
 final class RunningCheck {
     private final CheckRequest request;
-    private final Endings endings;
+    private final EndingDescriber endings;
     private final CallMeter meter;
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final BitSet probes = new BitSet();
@@ -32,7 +32,7 @@ final class RunningCheck {
     private List<Object> sample = List.of();
     private Optional<Ending> badEnding = Optional.empty();
 
-    RunningCheck(CheckRequest request, Endings endings) {
+    RunningCheck(CheckRequest request, EndingDescriber endings) {
         this.request = request;
         this.endings = endings;
         this.meter = new CallMeter(request.limits());

@@ -8,13 +8,13 @@ import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
-import gossipkit.grading.remote.sequence.Comparison;
-import gossipkit.grading.remote.sequence.Comparison.Result;
-import gossipkit.grading.remote.sequence.Members;
+import gossipkit.grading.remote.sequence.MemberLookup;
 import gossipkit.grading.remote.sequence.OutputLimit;
 import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import gossipkit.grading.remote.sequence.SequencePlayer;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -44,7 +44,7 @@ final class SequenceRunner {
     private final OutputLimit outputLimit = new OutputLimit();
     private final Printed output = new Printed(0, outputLimit);
     private final boolean hasStaticState;
-    private Members members;
+    private MemberLookup members;
     private CallMeter meter;
     private boolean readsInput;
 
@@ -98,10 +98,10 @@ final class SequenceRunner {
     }
 
     /** Returns early after a sequence that was stopped, since each such sequence uses up a whole limit. */
-    List<Comparison> compare(List<Sequence> sequences, PlaySettings settings) {
-        List<Comparison> comparisons = new ArrayList<>();
+    List<SequenceComparison> compare(List<Sequence> sequences, PlaySettings settings) {
+        List<SequenceComparison> comparisons = new ArrayList<>();
         for (Sequence sequence : sequences) {
-            Comparison comparison = compare(sequence, begin(settings, comparisons.size()), settings.alone());
+            SequenceComparison comparison = compare(sequence, begin(settings, comparisons.size()), settings.alone());
             Steps.end();
             comparisons.add(comparison);
             if (comparison.result() == Result.STOPPED) {
@@ -113,16 +113,16 @@ final class SequenceRunner {
         return comparisons;
     }
 
-    private Comparison compare(Sequence sequence, SequencePlayer player, boolean describe) {
-        Comparison last = null;
+    private SequenceComparison compare(Sequence sequence, SequencePlayer player, boolean describe) {
+        SequenceComparison last = null;
         for (Statement statement : sequence.statements()) {
             outputLimit.begin(statement);
             last = player.compare(statement, describe && statement == sequence.last());
             Throwable stop = meter.stopped().orElse(null);
             if (outputLimit.end()) {
-                return new Comparison(Result.STOPPED, statement.id(), "prints far more than the reference");
+                return new SequenceComparison(Result.STOPPED, statement.id(), "prints far more than the reference");
             } else if (stop instanceof EndlessCall || stop instanceof ForbiddenCall) {
-                return new Comparison(
+                return new SequenceComparison(
                         Result.STOPPED,
                         statement.id(),
                         stop instanceof EndlessCall ? "exceeds the limit of steps" : "reaches forbidden code");
@@ -142,7 +142,7 @@ final class SequenceRunner {
         CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
         new MemberJvm(otherOrder, () -> {}).enterAllThreads();
         if (members == null || settings.alone() && hasStaticState) {
-            members = new Members(new TestLoader(Map.of(), subject, Optional.empty()));
+            members = new MemberLookup(new TestLoader(Map.of(), subject, Optional.empty()));
         }
         readsInput = false;
         meter = CallMeter.begin(new CallLimits(settings.steps(), Long.MAX_VALUE));

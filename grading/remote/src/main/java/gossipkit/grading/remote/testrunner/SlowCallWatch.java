@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.AbandonableThread;
-import gossipkit.grading.remote.host.LongCalls;
+import gossipkit.grading.remote.host.LongCallLimiter;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
 import java.lang.management.ManagementFactory;
@@ -28,10 +28,10 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     /** After a timeout, the running call gets this many periods to end. The report names it only if it does not. */
     private static final int GRACE_PERIODS = 3;
 
-    private final LongCalls longCalls;
+    private final LongCallLimiter longCalls;
     private final Thread tester = Thread.currentThread();
     private final Map<SlowCall, Integer> samples = new HashMap<>();
-    private final Endings endings;
+    private final EndingDescriber endings;
     private Consumer<CheckProgress> listener;
     private SlowCall reported;
     private int index;
@@ -40,7 +40,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private long cpuMillisBefore;
     private boolean pastHalfTime;
 
-    SlowCallWatch(Endings endings, LongCalls longCalls, Consumer<CheckProgress> listener) {
+    SlowCallWatch(EndingDescriber endings, LongCallLimiter longCalls, Consumer<CheckProgress> listener) {
         this.longCalls = longCalls;
         this.endings = endings;
         this.listener = listener;

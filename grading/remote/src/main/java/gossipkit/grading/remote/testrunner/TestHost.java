@@ -4,10 +4,10 @@ import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.SetOrder;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
-import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceComparison;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
@@ -82,7 +82,7 @@ public final class TestHost {
                 Lists.write(
                         answer,
                         sequences().compare(Lists.read(request, Sequence::read), settings(request)),
-                        Codec.of(Comparison.class)::write);
+                        Codec.of(SequenceComparison.class)::write);
             case TestProtocol.CHECK -> check(Lists.readAll(request, CheckRequest.class));
             default -> run(request.bool(), request.i32(), request.text(), Lists.read(request, Decoder::text));
         }
@@ -145,7 +145,7 @@ public final class TestHost {
         isolated(otherOrder, (loader, pipe) -> {
             TestOutcome outcome = new TestOutcome(earlier, failedRowsMax, loader, pipe::close);
             try {
-                Engines.SHARED.execute(
+                TestEngines.SHARED.execute(
                         all.get(0).getEngineId().orElseThrow(),
                         all.stream().map(Junit4Tests::select).toList(),
                         outcome);

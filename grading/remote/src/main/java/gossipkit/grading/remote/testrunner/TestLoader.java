@@ -97,11 +97,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     @Override
     public InputStream getResourceAsStream(String name) {
-        return hasData(name) ? DataClass.open(tests.get(name)) : super.getResourceAsStream(name);
+        return hasData(name) ? DataFileClass.open(tests.get(name)) : super.getResourceAsStream(name);
     }
 
     boolean hasData(String name) {
-        return DataClass.isNamed(name) && defines(name);
+        return DataFileClass.isNamed(name) && defines(name);
     }
 
     /** Whether the class with that binary name is one of the tests. */

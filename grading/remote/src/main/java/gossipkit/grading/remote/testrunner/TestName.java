@@ -32,12 +32,12 @@ public record TestName(String engine, List<String> classes, String method, Strin
                 ? DiscoverySelectors.selectMethod(classes.get(0), method, parameters)
                 : DiscoverySelectors.selectNestedMethod(
                         classes.subList(0, last), classes.get(last), method, parameters);
-        Engines.SHARED.execute(engine, List.of(selector), listener);
+        TestEngines.SHARED.execute(engine, List.of(selector), listener);
     }
 
     /** Runs some tests of the class, in JUnit's order. Selecting methods instead would keep the selectors' order. */
     void executeClass(PostDiscoveryFilter wanted, TestExecutionListener listener) {
-        Engines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
+        TestEngines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
     }
 
     /** Whether one engine finds both tests in one class. */

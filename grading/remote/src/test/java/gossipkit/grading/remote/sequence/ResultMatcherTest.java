@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A result of the reference becomes a term, which must accept what a JUnit assertion on that result accepts. */
 class ResultMatcherTest {
-    private final Evaluator evaluator = new Evaluator(new Members(getClass().getClassLoader()), false);
+    private final TermEvaluator evaluator =
+            new TermEvaluator(new MemberLookup(getClass().getClassLoader()), false);
 
     static Stream<Arguments> results() {
         return Stream.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Printed;
-import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.SequenceComparison.Result;
 import gossipkit.grading.remote.sequence.Term.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ class SequencePlayerTest {
     private static final Term NEW_LIST = call(Kind.NEW, ArrayList.class, "<init>()V");
     private final Printed printed = Printed.install();
     private final SequencePlayer player = new SequencePlayer(
-            new Members(getClass().getClassLoader()),
+            new MemberLookup(getClass().getClassLoader()),
             false,
             new PlaySettings(1_000, false, List.of(), 0, List.of()),
             printed,
@@ -35,23 +35,23 @@ class SequencePlayerTest {
     @Test
     void laterCallsUseTheObjectsOfEarlierOnes() {
         observe(0, NEW_LIST);
-        observe(1, onList(0, "add(Ljava/lang/Object;)Z", Literals.of("a")));
+        observe(1, onList(0, "add(Ljava/lang/Object;)Z", LiteralTerms.of("a")));
 
-        assertThat(player.compare(new Statement(2, onList(0, "size()I"), Literals.of(0)), false))
-                .isEqualTo(new Comparison(Result.DIFFERENT, 2, "returns 1"));
+        assertThat(player.compare(new Statement(2, onList(0, "size()I"), LiteralTerms.of(0)), false))
+                .isEqualTo(new SequenceComparison(Result.DIFFERENT, 2, "returns 1"));
     }
 
     @Test
     void theRecordedOverloadIsCalled() {
         observe(0, NEW_LIST);
-        observe(1, onList(0, "add(Ljava/lang/Object;)Z", Literals.of(7)));
+        observe(1, onList(0, "add(Ljava/lang/Object;)Z", LiteralTerms.of(7)));
 
-        assertThat(observe(2, onList(0, "remove(Ljava/lang/Object;)Z", Literals.of(0)))
+        assertThat(observe(2, onList(0, "remove(Ljava/lang/Object;)Z", LiteralTerms.of(0)))
                         .result())
-                .isEqualTo(Literals.of(false));
-        assertThat(observe(3, onList(0, "remove(I)Ljava/lang/Object;", Literals.of(0)))
+                .isEqualTo(LiteralTerms.of(false));
+        assertThat(observe(3, onList(0, "remove(I)Ljava/lang/Object;", LiteralTerms.of(0)))
                         .result())
-                .isEqualTo(Literals.of(7));
+                .isEqualTo(LiteralTerms.of(7));
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class SequencePlayerTest {
         "1, NumberFormatException, DIFFERENT"
     })
     void anExceptionIsJudgedAsByAssertThrows(String text, String expected, Result result) {
-        Term parse = call(Kind.STATIC_CALL, Integer.class, "parseInt(Ljava/lang/String;)I", Literals.of(text));
+        Term parse = call(Kind.STATIC_CALL, Integer.class, "parseInt(Ljava/lang/String;)I", LiteralTerms.of(text));
 
         assertThat(compare(parse, Term.of(Kind.THROWN, "java.lang." + expected)))
                 .isEqualTo(result);
@@ -72,14 +72,14 @@ class SequencePlayerTest {
     void otherDeclarationsAreNoDifference() {
         observe(0, NEW_LIST);
 
-        assertThat(compare(onList(0, "length()I"), Literals.of(0))).isEqualTo(Result.UNKNOWN);
+        assertThat(compare(onList(0, "length()I"), LiteralTerms.of(0))).isEqualTo(Result.UNKNOWN);
         assertThat(compare(onList(0, "toArray()Ljava/util/List;"), Term.of(Kind.LIST, "")))
                 .isEqualTo(Result.UNKNOWN);
     }
 
     @Test
     void aVoidMethodIsObservedThroughItsArgument() {
-        Term numbers = Term.of(Kind.ARRAY, "int").with(List.of(Literals.of(2), Literals.of(1)));
+        Term numbers = Term.of(Kind.ARRAY, "int").with(List.of(LiteralTerms.of(2), LiteralTerms.of(1)));
 
         Statement sorted = observe(0, call(Kind.STATIC_CALL, Arrays.class, "sort([I)V", numbers));
 
@@ -118,7 +118,7 @@ class SequencePlayerTest {
         OutputLimit limit = new OutputLimit();
         byte[] flood = new byte[Limits.PRINTED_BYTES + 1];
 
-        limit.begin(new Statement(0, NEW_LIST, Term.ANY, Literals.of("short"), List.of()));
+        limit.begin(new Statement(0, NEW_LIST, Term.ANY, LiteralTerms.of("short"), List.of()));
         limit.write(flood);
         assertThat(limit.end()).isTrue();
 

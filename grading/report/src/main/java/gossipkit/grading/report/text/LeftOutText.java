@@ -1,6 +1,6 @@
 package gossipkit.grading.report.text;
 
-import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.submission.UngradedCode;
 import java.util.List;
 
 /** Formats the list of a learner's own tests and helpers that were not graded, for the report on tests. */
@@ -11,11 +11,11 @@ public final class LeftOutText {
     private LeftOutText() {}
 
     /** Each left-out part with its place, and its reason below it. Neighbours with the same reason share it. */
-    public static String of(String heading, List<LeftOut> all, Paint paint) {
-        List<LeftOut> shown = all.subList(0, Math.min(all.size(), SHOWN));
+    public static String of(String heading, List<UngradedCode> all, Paint paint) {
+        List<UngradedCode> shown = all.subList(0, Math.min(all.size(), SHOWN));
         StringBuilder text = new StringBuilder("  " + heading + "\n");
         for (int i = 0; i < shown.size(); i++) {
-            LeftOut one = shown.get(i);
+            UngradedCode one = shown.get(i);
             text.append("    ").append(paint.bad(one.title())).append('\n');
             if (i + 1 == shown.size() || !shown.get(i + 1).reason().equals(one.reason())) {
                 text.append("      ").append(one.reason()).append('\n');

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Classifies a class by where its hash codes come from, so that {@link Hashes} can make them repeatable. */
+/** Classifies a class by where its hash codes come from, so that {@link RepeatableHashes} can make them repeatable. */
 enum HashKind {
-    /** The class computes its own hash codes. A submission's code does so through {@link Hashes}. */
+    /** The class computes its own hash codes. A submission's code does so through {@link RepeatableHashes}. */
     VALUE,
     /** The JVM chooses the hash codes. */
     IDENTITY,

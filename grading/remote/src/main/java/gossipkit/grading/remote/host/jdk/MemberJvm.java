@@ -25,7 +25,7 @@ public final class MemberJvm {
     private final Runnable orderUsed;
     private final Map<String, PrintingLogger> loggers = new HashMap<>();
     private Map<Object, Integer> identities;
-    private Ranking lastRanking = Ranking.NONE;
+    private ElementRanking lastRanking = ElementRanking.NONE;
     private int drawn;
     private boolean sorting;
 
@@ -81,7 +81,7 @@ public final class MemberJvm {
     }
 
     /** The elements in the order in which this member sees an unordered collection. */
-    <E> List<E> inOrder(Ranking ranking) {
+    <E> List<E> inOrder(ElementRanking ranking) {
         List<E> ordered = ranking.toList();
         if (ordered.size() > 1 && !sorting) {
             orderUsed.run();
@@ -93,12 +93,12 @@ public final class MemberJvm {
     }
 
     /** Both orders sort by the same hash codes, so that one is exactly the reverse of the other. */
-    Ranking ranking(Collection<?> elements, ToIntFunction<Object> hash) {
+    ElementRanking ranking(Collection<?> elements, ToIntFunction<Object> hash) {
         boolean wasSorting = sorting;
         sorting = true;
         try {
-            Ranking ranking =
-                    new Ranking(elements.toArray(), element -> scramble(hash.applyAsInt(element)), lastRanking);
+            ElementRanking ranking =
+                    new ElementRanking(elements.toArray(), element -> scramble(hash.applyAsInt(element)), lastRanking);
             lastRanking = ranking.isWorthKeeping() ? ranking : lastRanking;
             return ranking;
         } finally {

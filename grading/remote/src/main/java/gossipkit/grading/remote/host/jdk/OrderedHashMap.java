@@ -34,7 +34,7 @@ public class OrderedHashMap<K, V> extends HashMap<K, V> {
     }
 
     private K registered(K key) {
-        byIdentity |= Hashes.register(key);
+        byIdentity |= RepeatableHashes.register(key);
         return key;
     }
 
@@ -94,6 +94,6 @@ public class OrderedHashMap<K, V> extends HashMap<K, V> {
     }
 
     private Map<K, V> ordered() {
-        return new OrderedMap<>(this, super.keySet(), Hashes::ofNullable);
+        return new OrderedMap<>(this, super.keySet(), RepeatableHashes::ofNullable);
     }
 }

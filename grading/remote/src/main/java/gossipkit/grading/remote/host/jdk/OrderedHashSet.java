@@ -31,7 +31,7 @@ public class OrderedHashSet<E> extends HashSet<E> {
 
     @Override
     public boolean add(E element) {
-        byIdentity |= Hashes.register(element);
+        byIdentity |= RepeatableHashes.register(element);
         return super.add(element);
     }
 
@@ -72,6 +72,6 @@ public class OrderedHashSet<E> extends HashSet<E> {
                 return OrderedHashSet.super.remove(element);
             }
         };
-        return new OrderedSet<>(table, Hashes::ofNullable);
+        return new OrderedSet<>(table, RepeatableHashes::ofNullable);
     }
 }

@@ -24,7 +24,7 @@ public class OrderedIdentityMap<K, V> extends IdentityHashMap<K, V> {
     @Override
     public V put(K key, V value) {
         // The key gets its identity number now, because insertions have a fixed order.
-        Hashes.identity(key);
+        RepeatableHashes.identity(key);
         return super.put(key, value);
     }
 
@@ -49,6 +49,6 @@ public class OrderedIdentityMap<K, V> extends IdentityHashMap<K, V> {
     }
 
     private Map<K, V> ordered() {
-        return new OrderedMap<>(this, super.keySet(), Hashes::identity);
+        return new OrderedMap<>(this, super.keySet(), RepeatableHashes::identity);
     }
 }

@@ -13,7 +13,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
     private final boolean immutable;
 
     /** The cached order of an immutable set; null until the first iteration. */
-    private Ranking fixed;
+    private ElementRanking fixed;
 
     OrderedSet(Set<E> elements, ToIntFunction<Object> hash) {
         this(elements, hash, false);
@@ -49,7 +49,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
     @Override
     public Iterator<E> iterator() {
         MemberJvm jvm = MemberJvm.current();
-        Ranking ranking = fixed == null ? jvm.ranking(elements, hash) : fixed;
+        ElementRanking ranking = fixed == null ? jvm.ranking(elements, hash) : fixed;
         Iterator<E> ordered = jvm.<E>inOrder(ranking).iterator();
         if (immutable) {
             fixed = ranking;

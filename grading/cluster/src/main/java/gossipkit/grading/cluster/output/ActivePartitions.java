@@ -1,0 +1,40 @@
+package gossipkit.grading.cluster.output;
+
+import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The network partitions that are active from a given time on, for the animation of a simulated run.
+ *
+ * @param at when, in milliseconds
+ * @param sides for each active partition, the numbers of the members on one side of it
+ */
+record ActivePartitions(long at, List<List<Integer>> sides) {
+
+    /** @param numbers the number of each member, by name */
+    static List<ActivePartitions> all(List<TraceEvent> events, Map<String, Integer> numbers) {
+        List<ActivePartitions> cuts = new ArrayList<>();
+        List<List<Integer>> sides = new ArrayList<>();
+        for (TraceEvent event : events) {
+            if (event instanceof Noted noted && noted.isPartition()) {
+                sides.add(numbered(noted.side(), numbers));
+                cuts.add(new ActivePartitions(noted.atMillis(), List.copyOf(sides)));
+            } else if (event instanceof Noted noted && noted.isHeal()) {
+                sides.clear();
+                cuts.add(new ActivePartitions(noted.atMillis(), List.of()));
+            }
+        }
+        return cuts;
+    }
+
+    private static List<Integer> numbered(List<String> members, Map<String, Integer> numbers) {
+        return members.stream()
+                .filter(numbers::containsKey)
+                .map(numbers::get)
+                .sorted()
+                .toList();
+    }
+}

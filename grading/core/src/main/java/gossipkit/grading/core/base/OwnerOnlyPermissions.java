@@ -1,0 +1,25 @@
+package gossipkit.grading.core.base;
+
+import java.nio.file.FileSystems;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** POSIX permissions that let only the owner use a file. On Windows a file gets the rights of its folder instead. */
+public final class OwnerOnlyPermissions {
+
+    private OwnerOnlyPermissions() {}
+
+    /** Whether files on this system have an owner, a group and permission bits. */
+    public static boolean isSupported() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** The attributes to create a file with. */
+    public static FileAttribute<?>[] file() {
+        return isSupported()
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
+    }
+}

@@ -1,0 +1,56 @@
+package gossipkit.grading.core.compiler;
+
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Resource;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognises compile errors that come from using a newer Java than the lab's, even if this JDK lacks that release. */
+final class NewerJavaErrors {
+    /** javac names what it cannot find, and where it has looked. */
+    private static final Pattern MISSING = Pattern.compile(
+            "symbol:\\s+\\w+ (?:<.*?>)?(\\w+).*(?:\\s+location: (?:variable \\S+ of type|\\w+) ([\\w.]+))?");
+
+    /** String templates were withdrawn, so a later javac does not know that they were a preview. */
+    private static final Pattern PREVIEW = Pattern.compile("a preview (feature|API).* SOURCE|SOURCE .*\\bSTR\\.\"");
+
+    private static final List<Construct> KNOWN = Resource.text(NewerJavaErrors.class, "newer-java.txt")
+            .lines()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(line -> line.split(" ; "))
+            .map(row -> new Construct(Integer.parseInt(row[0]), row[1], Pattern.compile(row[2])))
+            .toList();
+
+    private record Construct(int release, String name, Pattern error) {}
+
+    private NewerJavaErrors() {}
+
+    /**
+     * The cause of an error, such as {@code getFirst needs Java 21}; empty if it is not recognised.
+     *
+     * @param message as javac writes it in English
+     * @param line the line of source with the error
+     */
+    static Optional<String> causeOf(String message, String line, JavaRelease ofLab) {
+        // A newer javac takes one closing brace too many for a compact source file.
+        if (message.matches("(?s)(unnamed classes|implicitly declared classes|compact source).*")) {
+            return Optional.of("this file has a method or field outside any class: check the braces");
+        }
+        Matcher missing = MISSING.matcher(message);
+        String said = missing.find() ? "missing " + missing.group(1) + " in " + missing.group(2) : message;
+        String error = (said + " SOURCE " + line).replaceAll("\\s+", " ");
+        for (Construct known : KNOWN) {
+            Matcher found = known.error().matcher(error);
+            if (known.release() > ofLab.number() && found.find()) {
+                String name = known.name().equals("$1") ? found.group(1) : known.name();
+                return Optional.of(
+                        name + " needs Java " + known.release() + ", but the kit compiles Java " + ofLab.number());
+            }
+        }
+        return PREVIEW.matcher(error).find()
+                ? Optional.of("this line uses a preview feature of Java, and the kit allows none")
+                : Optional.empty();
+    }
+}

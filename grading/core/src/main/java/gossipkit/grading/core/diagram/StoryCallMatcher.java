@@ -1,0 +1,126 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Story;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Matches the recorded calls of a run with the events in its {@link Story}, the check's own log of the run. It also
+ * finds the call that set each timer. Diagrams use both.
+ */
+final class StoryCallMatcher {
+
+    private final List<Event> events;
+    private final Map<Long, Integer> sendEvents = new HashMap<>();
+    private final Map<Integer, Call> byEvent = new TreeMap<>();
+    private final Map<TimerKey, List<Pending>> pending = new HashMap<>();
+
+    /** A {@link DiagramCall} with raw texts. Only the few calls that are drawn need to be made safe to print. */
+    record Call(
+            int number,
+            String member,
+            String timers,
+            boolean setsTimer,
+            Optional<Integer> setBy,
+            Optional<RecordedCall.State> state) {}
+
+    private record TimerKey(int object, String name) {}
+
+    private record Pending(int call, long setAt, Duration delay) {
+
+        boolean isDue(long now) {
+            return delay.compareTo(Duration.ofMillis(now - setAt)) <= 0;
+        }
+    }
+
+    private StoryCallMatcher(Story story) {
+        events = story.events();
+        for (int index = 0; index < events.size(); index++) {
+            if (events.get(index) instanceof Event.Sent sent) {
+                sendEvents.put(sent.number(), index);
+            }
+        }
+    }
+
+    /** The calls that appear in the story, by the index of their event. */
+    static Map<Integer, Call> of(Story story, List<RecordedCall> calls) {
+        StoryCallMatcher matched = new StoryCallMatcher(story);
+        calls.stream()
+                .filter(call -> call.moment().events() > 0
+                        && call.moment().events() <= story.events().size())
+                .collect(Collectors.groupingBy(call -> call.moment().events() - 1, TreeMap::new, Collectors.toList()))
+                .forEach(matched::match);
+        return matched.byEvent;
+    }
+
+    /** A check may make calls that it does not log, so several calls can belong to one event. */
+    private void match(int index, List<RecordedCall> calls) {
+        Event event = events.get(index);
+        if (event instanceof Event.Called called) {
+            RecordedCall first = calls.stream()
+                    .filter(call -> called.call().startsWith(call.method()))
+                    .findFirst()
+                    .orElse(calls.get(0));
+            add(
+                    index,
+                    called.member(),
+                    calls.stream()
+                            .filter(call -> call.object() == first.object()
+                                    && call.method().equals(first.method()))
+                            .toList());
+        } else if (event instanceof Event.Sent sent) {
+            // This kind of story logs a delivery only after the call has returned.
+            sent.to().ifPresent(member -> add(index, member, List.of(calls.get(calls.size() - 1))));
+        } else if (event instanceof Event.Arrived arrived && sendEvents.containsKey(arrived.number())) {
+            int sendIndex = sendEvents.get(arrived.number());
+            Event.Sent sent = (Event.Sent) events.get(sendIndex);
+            sent.to().ifPresent(member -> add(sent.input() ? sendIndex : index, member, calls.subList(0, 1)));
+        }
+    }
+
+    /** @param calls more than one if the event sums up a series, such as a put for each key */
+    private void add(int index, String member, List<RecordedCall> calls) {
+        RecordedCall call = calls.get(0);
+        long now = events.get(index).at();
+        Optional<Pending> fired = call.fired().flatMap(name -> takeDue(pending(call, name), now));
+        List<String> timers = new ArrayList<>();
+        fired.ifPresent(timer -> timers.add("this timer was set at " + timer.setAt() + " for " + timer.delay()));
+        for (RecordedCall.Timer timer : call.timers()) {
+            pending(call, timer.name()).add(new Pending(call.number(), now, timer.delay()));
+            timers.add("sets timer \"" + timer.name() + "\" for " + timer.delay());
+        }
+        Optional<RecordedCall.State> last = calls.get(calls.size() - 1).state();
+        Optional<RecordedCall.State> state =
+                call.state().flatMap(first -> last.map(end -> new RecordedCall.State(first.before(), end.after())));
+        byEvent.put(
+                index,
+                new Call(
+                        call.number(),
+                        member,
+                        String.join("; ", timers),
+                        !call.timers().isEmpty(),
+                        fired.map(Pending::call),
+                        state));
+    }
+
+    private List<Pending> pending(RecordedCall call, String name) {
+        return pending.computeIfAbsent(new TimerKey(call.object(), name), key -> new ArrayList<>());
+    }
+
+    /** Empty if none is due: a check may fire a timer early, or one that was never set. */
+    private static Optional<Pending> takeDue(List<Pending> timers, long now) {
+        Optional<Pending> first = timers.stream()
+                .filter(timer -> timer.isDue(now))
+                .min(Comparator.comparing(timer -> timer.delay().plusMillis(timer.setAt())));
+        first.ifPresent(timers::remove);
+        return first;
+    }
+}

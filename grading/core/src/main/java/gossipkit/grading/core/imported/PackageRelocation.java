@@ -1,0 +1,143 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.grading.core.submission.SourceOutline;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.TypeReferences;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Moves sources for an imported lab into the packages of its project, if they are in the kit's packages for that lab,
+ * or in none. Lines keep their numbers.
+ */
+public final class PackageRelocation {
+
+    private final ProjectOutline project;
+    private final NavigableSet<String> from;
+
+    /** The full name of each type that has a fixed place, by its simple name. */
+    private final SortedMap<String, String> names = new TreeMap<>();
+
+    private PackageRelocation(ProjectOutline project, Collection<String> from) {
+        this.project = project;
+        this.from = new TreeSet<>(from);
+        project.types().forEach(type -> names.putIfAbsent(ClassFiles.simpleName(type), type));
+        names.put(ClassFiles.simpleName(project.mainClass()), project.mainClass());
+    }
+
+    /** The relocation for submissions. */
+    static PackageRelocation of(Lab lab) {
+
+        ProjectOutline project = lab.project().outline();
+        List<String> from = new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), "gossipkit.solution." + lab));
+        if (!project.converted()) {
+            from.add(lab.vocabulary());
+        }
+        from.remove(project.mainPackage());
+        from.addAll(project.otherPackages());
+        return new PackageRelocation(project, from);
+    }
+
+    /** The relocation for checks that are written in the kit's packages. */
+    public static PackageRelocation ofChecks(String lab, ProjectOutline project) {
+        String tests = "gossipkit.tests." + lab;
+        return new PackageRelocation(project, List.of(tests, tests + ".hidden", "gossipkit." + lab));
+    }
+
+    /** Whether the file would be moved. */
+    boolean covers(SourceOutline file) {
+        if (file.packageName().isEmpty()) {
+            return Collections.disjoint(file.types(), project.types());
+        }
+        return from.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
+    }
+
+    /** The full names that the types of a file have after the move. */
+    List<String> typesOf(SourceOutline file) {
+        String target = covers(file) ? targetOf(file) : file.packageName();
+        return file.types().stream()
+                .map(type -> ClassFiles.qualified(target, type))
+                .toList();
+    }
+
+    private String targetOf(SourceOutline file) {
+        return project.types().stream()
+                .filter(type -> file.types().contains(ClassFiles.simpleName(type)) && names.containsValue(type))
+                .findFirst()
+                .map(ClassFiles::packageName)
+                .orElse(project.mainPackage());
+    }
+
+    /** Returns all files, in the packages in which they are compiled. Sub-packages of a moved package are merged. */
+    static SortedMap<String, String> intoLab(Lab lab, SortedMap<String, String> files) {
+        SortedMap<String, String> moved = new TreeMap<>(files);
+
+        PackageRelocation relocation = of(lab);
+        relocation.from.addAll(files.values().stream()
+                .map(SourceOutline::of)
+                .filter(file -> !file.packageName().isEmpty() && relocation.covers(file))
+                .map(SourceOutline::packageName)
+                .toList());
+        moved.replaceAll((name, text) -> relocation.move(text));
+        return moved;
+    }
+
+    /** Moves a file if it is in one of the old packages, and updates the qualified names in it. */
+    public String move(String text) {
+        SourceOutline file = SourceOutline.of(text);
+        boolean moves = file.packageName().isEmpty() ? covers(file) : from.contains(file.packageName());
+        String target = moves ? targetOf(file) : file.packageName();
+        String moved = text;
+        for (String old : from.descendingSet()) {
+            moved = moved.contains(old) ? withoutPackage(old, moved, target) : moved;
+        }
+        if (target.equals(file.packageName()) && moved.equals(text)) {
+            return text;
+        }
+        String head = (target.isEmpty() ? "" : "package " + target + ";") + imports(moved, file, target);
+        return file.packageName().isEmpty()
+                ? head + " " + moved
+                : JavaLexer.replaceDeclarations(moved, "package", file.packageName()::equals, head);
+    }
+
+    /** A type of the old package that has no fixed place is taken to be beside the main class. */
+    private String withoutPackage(String old, String text, String target) {
+        String main = project.mainPackage();
+        String all = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
+        // Names in strings move too, for reflection. Outside the kit's packages, such a string may be expected output.
+        String notAfter = old.startsWith("gossipkit.") ? "(?<![\\w.])" : "(?<![\\w.\"])";
+        String moved = Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
+                .matcher(JavaLexer.replaceDeclarations(text, "import", (old + ".*")::equals, all))
+                .replaceAll(type -> Matcher.quoteReplacement(
+                        names.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))));
+        // Nothing can be imported from the unnamed package.
+        return JavaLexer.replaceDeclarations(moved, "import", name -> name.matches("\\p{Lu}\\w*"), "");
+    }
+
+    /** Imports types one by one: with a star, the project's {@code Stack} would clash with that of {@code java.util.*}. */
+    private String imports(String text, SourceOutline outline, String target) {
+        Set<String> used = new TypeReferences(text).simple();
+        return names.entrySet().stream()
+                .filter(type -> used.contains(type.getKey()) && !outline.types().contains(type.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(type ->
+                        type.contains(".") && !ClassFiles.packageName(type).equals(target))
+                .map(type -> " import " + type + ";")
+                .collect(Collectors.joining());
+    }
+}

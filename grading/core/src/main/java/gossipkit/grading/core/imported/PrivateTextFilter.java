@@ -1,0 +1,62 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.SourceNormalizer;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.compiler.SourceMembers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Removes private text from a teacher's files before learners get them: marked parts of documents, and comments. */
+public final class PrivateTextFilter {
+
+    private static final Pattern PAGE =
+            Pattern.compile("(?i).*\\.(md|txt|html?|rst|adoc|tex|xml|gradle|kts)|(.*/)?readme");
+
+    private PrivateTextFilter() {}
+
+    /** A document or build file without its marked parts. Any other file keeps its bytes. */
+    public static byte[] of(String path, byte[] content) {
+        String text = PAGE.matcher(path).matches() ? TextFile.decode(content) : "";
+        return SolutionMarkers.in(path, text).isEmpty()
+                ? content
+                : SolutionMarkers.strip(path, text).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Removes the comments of marked parts that have no visible code. Other markers stay for the leak search. */
+    static String withoutMarkedComments(String path, String source, List<String> hidden) {
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (SolutionMarkers.Region region : SolutionMarkers.in(path, source)) {
+            if (hasVisibleCode(region, source, hidden)) {
+                continue;
+            }
+            text.append(source, copied, region.start())
+                    .append(JavaLexer.withoutComments(source.substring(region.start(), region.end())));
+            copied = region.end();
+        }
+        String rest = text + source.substring(copied);
+        // Markers may stand inside one long comment.
+        return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
+    }
+
+    private static boolean hasVisibleCode(SolutionMarkers.Region region, String source, List<String> hidden) {
+        return new SourceMembers(source)
+                .tokens().entrySet().stream()
+                        .filter(member -> hidden.stream()
+                                .noneMatch(
+                                        name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
+                        .flatMap(member -> member.getValue().stream())
+                        .anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
+    }
+
+    /** The solution's source with the starter's comments and layout if their code matches, or else without comments. */
+    static String asInStarter(String source, String ofStarter) {
+        SourceMembers starter = new SourceMembers(ofStarter);
+        String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
+        return SourceNormalizer.ofJava(shared).equals(SourceNormalizer.ofJava(source))
+                ? shared
+                : JavaLexer.withoutComments(source);
+    }
+}

@@ -1,0 +1,84 @@
+package gossipkit.grading.core.linking;
+
+import gossipkit.grading.remote.host.Replaces;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Finds and calls the static methods that simulate JDK members. Each names its members with {@link Replaces}. */
+final class JdkReplacements {
+
+    private static final Set<String> OVERLOADS = Set.of("java.lang.String", "java.io.File", "java.nio.charset.Charset");
+
+    private final Map<String, List<Method>> byMember = new HashMap<>();
+
+    JdkReplacements(List<Class<?>> classes) {
+        classes.stream().flatMap(type -> Stream.of(type.getMethods())).forEach(this::add);
+    }
+
+    private void add(Method method) {
+        for (Replaces replaces : method.getAnnotationsByType(Replaces.class)) {
+            for (String member : replaces.value()) {
+                byMember.computeIfAbsent(member, first -> new ArrayList<>()).add(method);
+            }
+        }
+    }
+
+    /** The method that replaces the member with that descriptor. */
+    Optional<Method> find(String owner, String name, String descriptor, boolean hasReceiver) {
+        return byMember.getOrDefault(owner + "." + name, List.of()).stream()
+                .filter(method -> fits(method, Type.getArgumentTypes(descriptor), hasReceiver ? 1 : 0))
+                .findFirst();
+    }
+
+    private static boolean fits(Method method, Type[] arguments, int receivers) {
+        Class<?>[] parameters = method.getParameterTypes();
+        return parameters.length == receivers + arguments.length
+                && IntStream.range(0, arguments.length).allMatch(i -> fits(parameters[receivers + i], arguments[i]));
+    }
+
+    private static boolean fits(Class<?> parameter, Type argument) {
+        return Type.getType(parameter).equals(argument)
+                || parameter == Object.class && OVERLOADS.contains(argument.getClassName());
+    }
+
+    static Consumer<MethodVisitor> call(Method method) {
+        int opcode = Modifier.isStatic(method.getModifiers()) ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
+        String owner = Type.getInternalName(method.getDeclaringClass());
+        return code -> code.visitMethodInsn(opcode, owner, method.getName(), Type.getMethodDescriptor(method), false);
+    }
+
+    /** Emits a call of the method, and passes its result to a constructor of {@code owner}. */
+    static Consumer<MethodVisitor> construct(String owner, Method method) {
+        Class<?> result = method.getReturnType();
+        return call(method).andThen(code -> {
+            String parameters = result.isRecord() ? spread(result, code) : result.descriptorString();
+            code.visitMethodInsn(Opcodes.INVOKESPECIAL, owner, "<init>", "(" + parameters + ")V", false);
+        });
+    }
+
+    /** Replaces the record on the stack with its components, and returns their descriptors. */
+    private static String spread(Class<?> type, MethodVisitor code) {
+        StringBuilder descriptors = new StringBuilder();
+        for (RecordComponent component : type.getRecordComponents()) {
+            code.visitInsn(Opcodes.DUP);
+            call(component.getAccessor()).accept(code);
+            code.visitInsn(Opcodes.SWAP);
+            descriptors.append(component.getType().descriptorString());
+        }
+        code.visitInsn(Opcodes.POP);
+        return descriptors.toString();
+    }
+}

@@ -1,0 +1,75 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.sandbox.TestProcess.Answers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/** The calls and answers of one run of a learner's test. The test need not run on a class that answers the same. */
+final class CallTranscript {
+
+    /** A longer transcript is not kept: the test then runs on every implementation. */
+    private static final long BYTES_MAX = 32 << 20;
+
+    /** A call begins with its kind and the member's number, which depends on the garbage collector. */
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+    private record Exchange(byte[] call, byte[] answer) {}
+
+    private final List<Exchange> exchanges = new ArrayList<>();
+    private final CRC32 checksum = new CRC32();
+    private final CRC32 ofCalls = new CRC32();
+    private long bytes;
+
+    /** Wraps the answers, so that each call and its answer are recorded here. */
+    Answers recording(Answers answers) {
+        return call -> {
+            Optional<byte[]> answer = answers.to(call);
+            answer.ifPresent(given -> add(new Exchange(call, given)));
+            return answer;
+        };
+    }
+
+    private void add(Exchange exchange) {
+        checksum.update(exchange.answer());
+        ofCalls.update(exchange.call()[0]);
+        ofCalls.update(exchange.call(), HEADER_BYTES, exchange.call().length - HEADER_BYTES);
+        bytes += exchange.call().length + exchange.answer().length;
+        if (isComplete()) {
+            exchanges.add(exchange);
+        } else {
+            exchanges.clear();
+        }
+    }
+
+    /** Whether another run has got different answers, even if a transcript was too long to keep. */
+    boolean differsFrom(CallTranscript other) {
+        return checksum.getValue() != other.checksum.getValue();
+    }
+
+    /** Equal for runs that call the same methods with the same arguments. */
+    long callHash() {
+        return ofCalls.getValue();
+    }
+
+    private boolean isComplete() {
+        return bytes <= BYTES_MAX;
+    }
+
+    /** Whether another implementation is known to answer all calls in the same way. */
+    boolean isRepeatedBy(Answers other) {
+        try {
+            for (Exchange exchange : exchanges) {
+                if (!Arrays.equals(other.to(exchange.call()).orElse(null), exchange.answer())) {
+                    return false;
+                }
+            }
+            return isComplete();
+        } catch (IOException e) {
+            throw new IllegalStateException("the first implementation could read these calls", e);
+        }
+    }
+}

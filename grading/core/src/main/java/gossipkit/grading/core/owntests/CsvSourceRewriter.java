@@ -1,0 +1,106 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.remote.testrunner.DataFileClass;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+
+/** Makes each {@code @CsvFileSource} of a learner's tests read a {@link DataFileClass}, so that JUnit opens no real file. */
+final class CsvSourceRewriter {
+
+    private static final String SOURCE = "Lorg/junit/jupiter/params/provider/CsvFileSource";
+
+    private final SubjectSources sources;
+    private final Map<String, byte[]> handedIn;
+    private final Map<String, byte[]> handedOut;
+    private final SortedMap<String, byte[]> classes = new TreeMap<>();
+
+    private CsvSourceRewriter(SubjectSources sources) {
+        this.sources = sources;
+        this.handedIn = sources.data();
+        this.handedOut = sources.lab().project().checkFiles(false);
+    }
+
+    /** Adds each data file that the tests name to their classes. */
+    static CompiledTests addedTo(CompiledTests tests, SubjectSources sources) {
+        CsvSourceRewriter files = new CsvSourceRewriter(sources);
+        tests.classes().forEach((name, bytes) -> files.classes.put(name, ClassFiles.edited(bytes, files::redirect)));
+        return tests.with(files.classes);
+    }
+
+    private void redirect(ClassNode type) {
+        Stream.concat(
+                        Stream.ofNullable(type.visibleAnnotations),
+                        type.methods.stream().flatMap(method -> Stream.ofNullable(method.visibleAnnotations)))
+                .flatMap(List::stream)
+                .forEach(annotation -> redirect(annotation, type));
+    }
+
+    /** Keeps JUnit's order: the resources first, and then the files. */
+    private void redirect(AnnotationNode source, ClassNode type) {
+        if (source.desc.equals(SOURCE + "s;")) {
+            ((List<?>) source.values.get(1)).forEach(one -> redirect((AnnotationNode) one, type));
+        } else if (source.desc.equals(SOURCE + ";") && source.values != null) {
+            String project = sources.files().keySet().stream()
+                    .filter(path -> ("/" + path).endsWith("/" + type.sourceFile))
+                    .map(SubjectSources::projectOf)
+                    .findFirst()
+                    .orElse("");
+            String beside = type.name.substring(0, type.name.lastIndexOf('/') + 1);
+            List<String> names = new ArrayList<>();
+            for (String name : remove(source, "resources")) {
+                names.add(add(name, project + "src/test/resources/" + (name.startsWith("/") ? "" : beside) + name));
+            }
+            remove(source, "files").forEach(name -> names.add(add(name, project + name)));
+            source.values.addAll(List.of("resources", names));
+        }
+    }
+
+    /** Removes an attribute that lists file names, and returns them. ASM keeps keys and values in one list, in turn. */
+    private static List<String> remove(AnnotationNode source, String key) {
+        for (int index = 0; index < source.values.size(); index += 2) {
+            if (source.values.get(index).equals(key)) {
+                source.values.remove(index);
+                return ((List<?>) source.values.remove(index))
+                        .stream().map(String::valueOf).toList();
+            }
+        }
+        return List.of();
+    }
+
+    /** Adds a data file to the classes, and returns its new name. A missing file keeps its name, for the message. */
+    private String add(String name, String path) {
+        return nearest(handedIn, path)
+                .or(() -> nearest(handedOut, path))
+                .map(content -> DataFileClass.add(content, classes))
+                .orElse(name);
+    }
+
+    /** Uploads may lose their folders, so any file of that name matches. The longest common path suffix wins. */
+    private static Optional<byte[]> nearest(Map<String, byte[]> files, String wanted) {
+        return files.keySet().stream()
+                .filter(path -> commonEnd(path, wanted) > 0)
+                .min(Comparator.comparingLong((String path) -> -commonEnd(path, wanted))
+                        .thenComparingInt(String::length))
+                .map(files::get);
+    }
+
+    private static long commonEnd(String path, String wanted) {
+        String[] one = path.split("/");
+        String[] other = wanted.split("[/\\\\](\\.?[/\\\\])*+");
+        return IntStream.rangeClosed(1, Math.min(one.length, other.length))
+                .takeWhile(back -> one[one.length - back].equals(other[other.length - back]))
+                .count();
+    }
+}

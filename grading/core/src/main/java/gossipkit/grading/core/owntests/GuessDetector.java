@@ -1,0 +1,126 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.owntests.SingleTestRunner.Run;
+import gossipkit.grading.core.owntests.SingleTestRunner.Sequence;
+import gossipkit.grading.core.owntests.TestList.Test;
+import gossipkit.grading.core.owntests.TestRounds.Round;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.sandbox.TestResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds kills that a learner's tests get by guessing. A mutant is disputed if one test kills it, while another test or
+ * row fails on the reference but passes on the mutant: the learner would score whichever of the two were correct.
+ * Honest mistakes dispute a few mutants too, so a few disputes cost nothing.
+ */
+final class GuessDetector {
+
+    private static final int FEW_MUTANTS = 5;
+    private static final int FEW_WRONG_TESTS = 2;
+
+    /** @param row the id of the wrong test's row; empty if the whole test is wrong */
+    private record Dispute(Implementation mutant, Test killer, Test wrong, String row, boolean sameCalls) {}
+
+    private final SingleTestRunner runs;
+    private final TestBench bench;
+    private final TestRounds rounds;
+    private final Map<Sequence, Test> wrong = new LinkedHashMap<>();
+    private final Map<Implementation, List<Test>> killers = new LinkedHashMap<>();
+    private final Map<Test, Long> callHashes = new HashMap<>();
+    private final List<Dispute> disputes = new ArrayList<>();
+    private int stopsOfTest;
+
+    GuessDetector(SingleTestRunner runs, TestBench bench, TestRounds rounds) {
+        this.runs = runs;
+        this.bench = bench;
+        this.rounds = rounds;
+    }
+
+    void addWrong(Test test, Sequence failed) {
+        wrong.put(failed, test);
+    }
+
+    void addKills(Test test, CallTranscript onReference, Set<Implementation> mutants) {
+        callHashes.put(test, onReference.callHash());
+        mutants.forEach(mutant ->
+                killers.computeIfAbsent(mutant, first -> new ArrayList<>()).add(test));
+    }
+
+    /** Runs the wrong tests on the killed mutants. A hunt is exempt: learners can see its only mutant. */
+    void search() throws TestRejectedException {
+        if (bench.wrong().size() > 1 && !killers.isEmpty()) {
+            for (Map.Entry<Sequence, Test> next : wrong.entrySet()) {
+                search(next.getKey(), next.getValue());
+            }
+        }
+    }
+
+    /** Like a kill, a dispute must hold under two random streams. */
+    private void search(Sequence sequence, Test test) throws TestRejectedException {
+        stopsOfTest = 0;
+        Run main = runs.run(sequence, bench.original(), rounds.main());
+        Run last = runs.run(sequence, bench.original(), rounds.last());
+        for (Implementation mutant : killers.keySet()) {
+            Set<String> rows = noLongerFailing(sequence, main, mutant, rounds.main());
+            if (!rows.isEmpty()
+                    && !noLongerFailing(sequence, last, mutant, rounds.last()).isEmpty()) {
+                for (Test killer : killers.get(mutant)) {
+                    boolean sameCalls = main.calls() > 0
+                            && killer != test
+                            && callHashes.get(killer) == main.transcript().callHash();
+                    rows.forEach(row -> disputes.add(new Dispute(mutant, killer, test, row, sameCalls)));
+                }
+            }
+        }
+    }
+
+    private Set<String> noLongerFailing(Sequence sequence, Run onOriginal, Implementation mutant, Round round)
+            throws TestRejectedException {
+        Set<String> rows = new HashSet<>(onOriginal.result().failures());
+        if (rows.isEmpty() || stopsOfTest == SingleTestGrader.STOPS_MAX || runs.isRepeated(onOriginal, mutant, round)) {
+            return Set.of();
+        }
+        TestResult result = runs.run(sequence, mutant, round).result();
+        stopsOfTest += result.wasStopped() ? 1 : 0;
+        rows.removeAll(result.failures());
+        return result.outcome() == Outcome.PASSED ? rows : Set.of();
+    }
+
+    /** The names of the wrong tests that dispute a kill of this test. */
+    List<String> contradicting(Test killer) {
+        return of(killer).map(dispute -> dispute.wrong().name()).distinct().toList();
+    }
+
+    /** The mutants on which this test fails without earning them. */
+    List<Implementation> forfeitedBy(Test killer) {
+        long disputed = count(disputes.stream(), Dispute::mutant);
+        long wrongTests = count(disputes.stream(), one -> one.wrong().method().id() + one.row());
+        boolean halfOfKills = 2 * disputed >= killers.size();
+        boolean guesses = disputed > FEW_MUTANTS
+                ? halfOfKills || 3 * disputed >= bench.wrong().size()
+                : halfOfKills && wrongTests > FEW_WRONG_TESTS;
+        boolean hedges = count(disputes.stream().filter(Dispute::sameCalls), Dispute::wrong) > 1
+                || count(disputes.stream().filter(Dispute::sameCalls), Dispute::mutant) > FEW_MUTANTS;
+        return of(killer)
+                .filter(dispute -> guesses || hedges && dispute.sameCalls())
+                .map(Dispute::mutant)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Dispute> of(Test killer) {
+        return disputes.stream().filter(dispute -> dispute.killer() == killer);
+    }
+
+    private static long count(Stream<Dispute> some, Function<Dispute, ?> part) {
+        return some.map(part).distinct().count();
+    }
+}

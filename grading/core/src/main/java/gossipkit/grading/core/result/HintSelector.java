@@ -1,0 +1,67 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Clause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the hints for a failure by what went wrong, and only then by the check that saw it. */
+final class HintSelector {
+
+    private static final List<String> EXCEPTION = List.of(
+            "Your code threw an exception. Which variable has a value at that line that your code did not expect?",
+            "Follow the run call by call, and write down what your fields hold before the last call.",
+            "Replay the run with a println before the place that throws: the diagram shows what each call prints.");
+
+    private static final List<String> ENDLESS = List.of(
+            "Which loop, recursion or wait of your code may not end, or may take very long, for this input?",
+            "Check the condition of each loop for an empty collection, for a single element, and for a huge number.",
+            "Each round of a loop must bring it nearer to its end. Never count up to a number that an input chooses.");
+
+    private HintSelector() {}
+
+    /** The hints, from a question to nearly the answer. None if the check passed, did not run or stopped at a TODO. */
+    static List<String> of(CheckInfo check, Outcome outcome, Optional<Failure> failure) {
+        if (outcome == Outcome.PASSED
+                || outcome == Outcome.NOT_RUN
+                || failure.flatMap(Failure::todo).isPresent()) {
+            return List.of();
+        }
+        List<String> ofException = failure.filter(any -> outcome == Outcome.CRASHED)
+                .flatMap(Failure::exception)
+                .map(ExceptionHints::of)
+                .orElse(List.of());
+        // A check with several hints uses them for all its failures, instead of the hints of a clause.
+        if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
+            return ofException.isEmpty() ? check.hints() : withAddition(check.hints(), ofException.get(0));
+        }
+        if (!ofException.isEmpty()) {
+            return ofException;
+        }
+        return switch (outcome) {
+            case CRASHED -> failure.flatMap(Failure::place).isPresent() ? EXCEPTION : List.of();
+            case TIMED_OUT -> ENDLESS;
+            default ->
+                failure.flatMap(Failure::clause)
+                        .flatMap(check.lab()::clause)
+                        .map(clause -> withHintOfExample(clause, check))
+                        .orElse(check.hints());
+        };
+    }
+
+    /** An example test may have one hint about its special case, which is appended to the clause's first hint. */
+    private static List<String> withHintOfExample(Clause clause, CheckInfo check) {
+        return check.hints().size() == 1
+                ? withAddition(clause.hints(), check.hints().get(0))
+                : clause.hints();
+    }
+
+    private static List<String> withAddition(List<String> plain, String toFirst) {
+        List<String> hints = new ArrayList<>(plain);
+        if (!hints.isEmpty()) {
+            hints.set(0, hints.get(0) + " " + toFirst);
+        }
+        return List.copyOf(hints);
+    }
+}

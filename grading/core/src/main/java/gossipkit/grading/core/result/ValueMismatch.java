@@ -1,0 +1,51 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
+
+/** The expected and the actual value of a failure, formatted so that a report's reader can see the difference. */
+public record ValueMismatch(String expected, String found) {
+
+    private static final String GAP = " ... ";
+
+    /** A shorter common part of two texts is treated as chance. */
+    private static final int SHARED_MIN = 10;
+
+    /** Makes both texts legible, and safe to print. Says so if they still look alike. */
+    public static ValueMismatch of(String expected, String found) {
+        String wanted = Legible.block(expected);
+        String got = Legible.block(found);
+        // What is expected may begin with the name of what is compared.
+        String note = (": " + wanted).endsWith(": " + got) ? " (prints the same, but is not equal)" : "";
+        return new ValueMismatch(Harmless.withoutCommands(wanted), Harmless.withoutCommands(got + note));
+    }
+
+    /** Cuts both texts to that length. Both keep their beginning, and the place where they differ. */
+    public ValueMismatch within(int expectedMax, int foundMax) {
+        int shared = sharedLength();
+        int parting = shared == 0 ? 0 : expected.indexOf(found.substring(0, shared)) + shared;
+        return new ValueMismatch(around(expected, parting, expectedMax), around(found, shared, foundMax));
+    }
+
+    /** The length of the longest prefix of {@code found} that occurs in {@code expected}. */
+    private int sharedLength() {
+        int low = 0;
+        for (int high = found.length(); low < high; ) {
+            int middle = (low + high + 1) / 2;
+            if (expected.contains(found.substring(0, middle))) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low < SHARED_MIN ? 0 : low;
+    }
+
+    private static String around(String text, int place, int charsMax) {
+        if (text.length() <= charsMax || place <= charsMax * 2 / 3) {
+            return Harmless.block(text, charsMax);
+        }
+        String head = text.substring(0, Harmless.endAt(text, charsMax / 4));
+        return Harmless.block(head + GAP + text.substring(Harmless.endAt(text, place - charsMax / 4)), charsMax);
+    }
+}

@@ -1,0 +1,240 @@
+package gossipkit.grading.core.search;
+
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.archive.UnpackException;
+import gossipkit.grading.core.archive.UnpackLimit;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.SourceOutline;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Lists a submission's Java files, also those inside archives, and the files that cannot be opened. */
+final class SubmissionInventory {
+
+    /** Limits the nesting, since an archive can contain itself. */
+    private static final int DEPTH_MAX = 4;
+
+    private static final int TYPES_MAX = 100_000;
+
+    /** Parsing this many bytes takes a few seconds. The whole kit has less than a third as many. */
+    private static final int JAVA_BYTES_MAX = 25_000_000;
+
+    /** This many bytes show whether a file with another extension is Java. */
+    private static final int BEGINNING_BYTES = 8_192;
+
+    /** This folder reveals a copy of the whole kit. The {@code KIT_FOLDERS} beside it are then skipped. */
+    private static final String KIT_SOURCES = "exercise/src/main/java/gossipkit/";
+
+    private static final List<String> KIT_FOLDERS = List.of("solution/src/", "mutants/", "tests/", "grading/");
+
+    private final String name;
+    private final SourceTree top;
+    private final UploadOrder order;
+    private final UnpackLimit unpacked;
+    private final UnpackLimit scanned;
+    private final Map<ByteBuffer, SourceOutline> outlines;
+    private final List<SourceFile> sources = new ArrayList<>();
+    private final List<String> others = new ArrayList<>();
+    private final SortedMap<String, SourceTree> data = new TreeMap<>();
+    private final SortedMap<String, SourceTree> closed = new TreeMap<>();
+    private final SortedMap<String, Ungradable> problems = new TreeMap<>();
+    private int types;
+    private int outlinedBytes;
+
+    /** Lists the files outside archives. {@code uploads} is as in {@link Submission}. */
+    SubmissionInventory(String name, Map<String, Path> uploads) throws IOException, Ungradable {
+        this(name, uploads, new UnpackLimit(name));
+    }
+
+    private SubmissionInventory(String name, Map<String, Path> uploads, UnpackLimit unpacked)
+            throws IOException, Ungradable {
+        this(name, treeOf(name, uploads, unpacked), unpacked, new HashMap<>());
+    }
+
+    /** @param outlines a cache by file content, which the versions of one project share */
+    SubmissionInventory(String name, SourceTree top, UnpackLimit unpacked, Map<ByteBuffer, SourceOutline> outlines)
+            throws IOException, Ungradable {
+        this.name = name;
+        this.unpacked = unpacked;
+        this.scanned = new UnpackLimit(name);
+        this.outlines = outlines;
+        this.top = top;
+        this.order = new UploadOrder(top);
+        add(top, 0);
+    }
+
+    private static SourceTree treeOf(String name, Map<String, Path> uploads, UnpackLimit limit)
+            throws IOException, Ungradable {
+        String first = uploads.keySet().iterator().next();
+        return uploads.size() == 1 ? SourceTree.at(first, uploads.get(first), limit) : new FileTree(name, uploads);
+    }
+
+    /**
+     * Opens archives level by level, but only those that may hold the code to grade. So libraries and old versions
+     * beside that code cost no time, and cannot exceed a limit.
+     *
+     * @param isAnswer whether a file is what its author wants graded
+     */
+    void openArchives(Predicate<SourceFile> isAnswer) throws IOException, Ungradable {
+        for (int depth = 1; depth <= DEPTH_MAX + 1; depth++) {
+            List<SourceFile> answers =
+                    sources.stream().filter(isAnswer).limit(Limits.SOURCE_FILES).toList();
+            boolean areUploads = depth == 1 && top.holdsUploads();
+            List<String> wanted = closed.keySet().stream()
+                    .filter(path -> areUploads || answers.stream().allMatch(one -> order.isLater(path, one.path())))
+                    // A jar is usually a library, and must not use up the limit before other archives are read.
+                    .sorted(Comparator.comparing(path -> path.endsWith(".jar")))
+                    .toList();
+            for (String path : wanted) {
+                open(path, closed.remove(path), depth);
+            }
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    UploadOrder order() {
+        return order;
+    }
+
+    List<SourceFile> sources() {
+        return sources;
+    }
+
+    /** The paths of the files that are neither Java nor archives. */
+    List<String> others() {
+        return others;
+    }
+
+    /** The paths of the data files, from which a parameterised test may read its rows. */
+    Set<String> dataPaths() {
+        return data.keySet();
+    }
+
+    /** The content of a data file. Empty if it is too large, or a link, which might lead out of the submission. */
+    Optional<byte[]> readData(String path, int bytesMax) throws IOException {
+        try {
+            return Optional.of(data.get(path).read(path, bytesMax + 1)).filter(bytes -> bytes.length <= bytesMax);
+        } catch (Ungradable link) {
+            return Optional.empty();
+        }
+    }
+
+    /** The paths of the archives that there was no need to open. */
+    Set<String> closed() {
+        return closed.keySet();
+    }
+
+    /** Why a file or archive cannot be opened, by its path. */
+    Map<String, Ungradable> problems() {
+        return problems;
+    }
+
+    private void open(String path, SourceTree outer, int depth) throws IOException, Ungradable {
+        if (depth > DEPTH_MAX) {
+            problems.put(
+                    path,
+                    new Ungradable(
+                            Verdict.UNREADABLE,
+                            name,
+                            name + " has archives nested too deep, more than " + DEPTH_MAX
+                                    + " levels: hand in one zip with the .java files in it"));
+            return;
+        }
+        SourceTree inner;
+        try {
+            byte[] archive = outer.read(path, unpacked.bytesLeft() + 1);
+            inner = new ArchiveTree(name, path, archive, outer instanceof ArchiveTree, unpacked);
+        } catch (Ungradable why) {
+            problems.put(path, why);
+            return;
+        }
+        add(inner, depth);
+    }
+
+    private void add(SourceTree tree, int depth) throws IOException, Ungradable {
+        for (String path : withoutTheKitsOwn(tree.files())) {
+            if (FileKinds.mayBeData(path)) {
+                data.put(path, tree);
+            }
+            if (FileKinds.isArchive(path)) {
+                closed.put(path, tree);
+            } else if (FileKinds.mayBeSource(path)) {
+                scan(tree, path, depth);
+            } else {
+                others.add(path);
+            }
+        }
+    }
+
+    private void scan(SourceTree tree, String path, int depth) throws IOException, Ungradable {
+        byte[] bytes;
+        try {
+            bytes = tree.read(path, Limits.SOURCE_FILE_BYTES);
+        } catch (Ungradable why) {
+            problems.put(path, why);
+            return;
+        }
+        try {
+            scanned.countBytes(bytes.length);
+        } catch (UnpackException tooMuch) {
+            throw new Ungradable(name, tooMuch);
+        }
+        byte[] beginning = Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING_BYTES));
+        if (!FileKinds.isJava(path) && !outline(beginning).beginsLikeJava()) {
+            others.add(path);
+            return;
+        }
+        SourceOutline outline = outline(bytes);
+        types += outline.types().size();
+        if (types > TYPES_MAX) {
+            throw new Ungradable(name, scanned.tooMuch("more than " + TYPES_MAX + " classes"));
+        }
+        sources.add(new SourceFile(path, tree, depth, outline));
+    }
+
+    private SourceOutline outline(byte[] bytes) throws Ungradable {
+        outlinedBytes += bytes.length;
+        if (outlinedBytes > JAVA_BYTES_MAX) {
+            throw new Ungradable(name, scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
+        }
+        return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> SourceOutline.of(TextFile.decode(bytes)));
+    }
+
+    private static List<String> withoutTheKitsOwn(List<String> paths) {
+        Set<String> folders = new HashSet<>();
+        paths.stream()
+                .filter(path -> ("/" + path).contains("/" + KIT_SOURCES))
+                .map(path -> path.substring(0, ("/" + path).indexOf("/" + KIT_SOURCES)))
+                .forEach(root -> KIT_FOLDERS.forEach(folder -> folders.add(root + folder)));
+        paths.stream()
+                .filter(path -> ("/" + path).endsWith("/" + ProjectPlace.FILE))
+                .forEach(path -> folders.add(path.substring(0, path.lastIndexOf('/') + 1)));
+        return paths.stream().filter(path -> !isInAny(path, folders)).toList();
+    }
+
+    private static boolean isInAny(String path, Set<String> folders) {
+        return IntStream.range(0, path.length())
+                .anyMatch(i -> path.charAt(i) == '/' && folders.contains(path.substring(0, i + 1)));
+    }
+}

@@ -1,0 +1,17 @@
+package gossipkit.grading.core.submission;
+
+/**
+ * The sources and class files of a loaded subject, so that an instrumented copy can be loaded beside it.
+ *
+ * @param loader loads classes with the same isolation as the subject, and a separate budget
+ */
+public record SubjectOrigin(SubjectSources sources, CompiledSubject compiled, Loader loader) {
+
+    /** Makes compiled classes ready to run. */
+    @FunctionalInterface
+    public interface Loader {
+
+        /** @throws Ungradable if there is no usable class of the lab among them */
+        LoadedSubject load(CompiledSubject compiled) throws Ungradable;
+    }
+}

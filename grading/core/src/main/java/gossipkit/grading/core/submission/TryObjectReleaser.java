@@ -1,0 +1,54 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.GraderFault;
+import java.lang.reflect.InvocationHandler;
+
+/** Frees the objects of a property's earlier tries. Otherwise even correct code could run out of memory in 1,000 tries. */
+public final class TryObjectReleaser {
+
+    private static final int OBJECTS_KEPT = 50;
+
+    private final LoadedSubject subject;
+    private int currentTry;
+    private int tryOfLastObject;
+    private int firstKeptTry;
+    private int kept;
+    private boolean freedTooEarly;
+
+    public TryObjectReleaser(LoadedSubject subject) {
+        this.subject = subject;
+    }
+
+    /** Call this after each try that passes, so that its objects can be freed. */
+    public void endTry() {
+        currentTry++;
+    }
+
+    /** Call this before each constructor. */
+    public void makeRoom() {
+        if (kept >= OBJECTS_KEPT && currentTry > tryOfLastObject) {
+            subject.endRun();
+            firstKeptTry = currentTry;
+            kept = 0;
+        }
+        tryOfLastObject = currentTry;
+        kept++;
+    }
+
+    /** Whether the property has called a freed object, so that its result means nothing. */
+    public boolean freedTooEarly() {
+        return freedTooEarly;
+    }
+
+    /** Wraps a new object so that a call throws once the object is freed. A run without a sandbox thus behaves the same. */
+    public InvocationHandler watch(InvocationHandler object) {
+        int ownTry = currentTry;
+        return (proxy, method, arguments) -> {
+            if (ownTry < firstKeptTry) {
+                freedTooEarly = true;
+                throw new GraderFault("a check has called an object that was freed");
+            }
+            return object.invoke(proxy, method, arguments);
+        };
+    }
+}

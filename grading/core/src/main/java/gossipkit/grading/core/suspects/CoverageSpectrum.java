@@ -1,0 +1,85 @@
+package gossipkit.grading.core.suspects;
+
+import gossipkit.grading.core.result.Failure.Place;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Ranks suspicious lines by spectrum-based fault localisation: it counts the failing and passing runs that reach each
+ * coverage probe. Only the lines of the failing run that the report shows are ranked.
+ */
+public final class CoverageSpectrum {
+
+    /** A line's best probe counts most, and its others decide between lines that are close. */
+    private static final int BEST_PROBE_POWER = 4;
+
+    private static final Comparator<Place> IN_THE_SOURCE =
+            Comparator.comparing(Place::file).thenComparingInt(Place::line);
+
+    private final List<Place> places;
+    private final BitSet shown;
+    private final List<BitSet> sameCause = new ArrayList<>();
+    private final List<BitSet> failing = new ArrayList<>();
+    private final Map<String, List<BitSet>> passingByCheck = new TreeMap<>();
+
+    /**
+     * @param places the line of each probe, by its number
+     * @param shown the probes that the shown run reaches
+     */
+    public CoverageSpectrum(List<Place> places, BitSet shown) {
+        this.places = places;
+        this.shown = shown;
+        addFailing(shown, true);
+    }
+
+    /** Adds the coverage of another failing run. */
+    public void addFailing(BitSet probes, boolean hasSameCause) {
+        failing.add(probes);
+        if (hasSameCause) {
+            sameCause.add(probes);
+        }
+    }
+
+    /** Adds the coverage of a passing run of the check. */
+    public void addPassing(String check, BitSet probes) {
+        passingByCheck.computeIfAbsent(check, any -> new ArrayList<>()).add(probes);
+    }
+
+    /** The candidates that the shown run executes, the best guess first. */
+    public List<Place> rank(Predicate<Place> candidates) {
+        Map<Place, Double> scores = new TreeMap<>(IN_THE_SOURCE);
+        for (int probe = 0; probe < places.size(); probe++) {
+            if (shown.get(probe) && candidates.test(places.get(probe))) {
+                scores.merge(places.get(probe), StrictMath.pow(score(probe), BEST_PROBE_POWER), Double::sum);
+            }
+        }
+        return scores.keySet().stream()
+                .sorted(Comparator.<Place, Double>comparing(scores::get).reversed())
+                .toList();
+    }
+
+    /**
+     * A form of Ochiai's measure. Runs that break another rule count less, since they may show another bug. The passing
+     * runs of one check are alike, so together they count as one.
+     */
+    private double score(int probe) {
+        double failed = share(failing, probe) * failing.size();
+        double passed = 0;
+        for (List<BitSet> runs : passingByCheck.values()) {
+            passed += share(runs, probe);
+        }
+        double recall = StrictMath.pow(share(sameCause, probe), 2) * share(failing, probe);
+        double precision = failed / (failed + passed);
+        double specificity = 1 - passed / (passingByCheck.size() + 1);
+        return recall * precision * specificity;
+    }
+
+    private static double share(List<BitSet> runs, int probe) {
+        return (double) runs.stream().filter(run -> run.get(probe)).count() / runs.size();
+    }
+}

@@ -1,0 +1,50 @@
+package gossipkit.grading.core.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.UsageError;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StepJsonFormatTest {
+
+    private sealed interface Step {
+
+        static Step ofRow(Row row) {
+            return row.kind().equals("TICK") ? new Tick() : new Claim(row.who(), List.of());
+        }
+    }
+
+    private record Row(String kind, int who) {}
+
+    private record Tick() implements Step {}
+
+    private record Claim(int peer, List<Step> then) implements Step {}
+
+    private interface Check {
+        void play(List<Step> steps);
+    }
+
+    private static final Method CHECK = Check.class.getDeclaredMethods()[0];
+
+    @Test
+    void stepsAreWrittenWithTheirNamesAndReadAgain() {
+        List<Object> sample = List.of(List.of(new Tick(), new Claim(2, List.of(new Tick()))));
+
+        assertThat(SampleJson.write(sample)).isEqualTo("[[[\"Tick\"],[\"Claim\",2,[[\"Tick\"]]]]]");
+        assertThat(SampleJson.read(SampleJson.write(sample), CHECK)).isEqualTo(sample);
+    }
+
+    @Test
+    void rowsOfEarlierReleasesBecomeSteps() {
+        assertThat(SampleJson.read("[[[\"TICK\",0],[\"CLAIM\",3]]]", CHECK))
+                .containsExactly(List.of(new Tick(), new Claim(3, List.of())));
+    }
+
+    @Test
+    void aStepWithOtherPartsDoesNotFit() {
+        assertThatThrownBy(() -> SampleJson.read("[[[\"Claim\",2]]]", CHECK)).isInstanceOf(UsageError.class);
+    }
+}

@@ -1,0 +1,108 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.handin.SubmissionAuthors;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.CanvasExport;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.table.CellNumbers;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Creates notices about marks that Canvas would change on import, or may have changed on the last import.
+ *
+ * @param marks gives a learner's final mark, whether it is written or not
+ */
+record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Learner, Optional<Mark>> marks) {
+
+    static final String INDIVIDUALLY = "\"Assign grades to each student individually\"";
+
+    /** The notices for one learner; empty if the platform is not Canvas. */
+    List<Notice> of(Learner learner) {
+        if (!(file.format() instanceof CanvasExport) || file.cellOf(learner).isExemption()) {
+            return List.of();
+        }
+        return Stream.concat(sharedMark(learner).stream(), alteredMark(learner).stream())
+                .toList();
+    }
+
+    /** The learner's group, less excused members. A download is named after a group only if it shares one mark. */
+    private List<Learner> groupOf(Learner learner) {
+        return attribution.submissionsOf(learner).stream()
+                .filter(submission -> submission.learnerId().isPresent())
+                .flatMap(submission -> attribution.authorsOf(submission.name()).stream())
+                .filter(member -> !file.cellOf(member).isExemption())
+                .toList();
+    }
+
+    private Optional<Notice> sharedMark(Learner learner) {
+        List<Learner> group = groupOf(learner);
+        long different = group.stream()
+                .map(member -> uploadOf(member).orElse(file.cellOf(member).text()))
+                .map(cell -> CellNumbers.parse(cell).map(BigDecimal::stripTrailingZeros))
+                .distinct()
+                .count();
+        if (different < 2 || group.stream().allMatch(member -> uploadOf(member).isEmpty())) {
+            return Optional.empty();
+        }
+        return notice(
+                "the members' marks differ, but Canvas gives the last imported mark to the whole group",
+                "before the import, tick " + INDIVIDUALLY + " in the assignment");
+    }
+
+    /** The learner's cell in the file to upload; empty if the file has no row for the learner. */
+    private Optional<String> uploadOf(Learner learner) {
+        return marks.apply(learner)
+                .filter(mark -> file.conflict(learner, mark).isEmpty() && file.changes(learner, mark))
+                .map(file::written);
+    }
+
+    /** The kit takes a mark that it did not export for the instructor's, but Canvas itself may have set it. */
+    private Optional<Notice> alteredMark(Learner learner) {
+        RosterCell cell = file.cellOf(learner);
+        Optional<BigDecimal> sent = CellNumbers.parse(cell.lastExported());
+        Optional<BigDecimal> stored = CellNumbers.parse(cell.text());
+        boolean isKept = marks.apply(learner)
+                .flatMap(mark -> file.conflict(learner, mark))
+                .isPresent();
+        if (!isKept || cell.source().isPresent() || sent.isEmpty() || stored.isEmpty()) {
+            return Optional.empty();
+        }
+        String found = "the kit exported " + cell.lastExported() + ", and Canvas has " + cell.text() + ", perhaps ";
+        if (groupOf(learner).stream()
+                .anyMatch(member ->
+                        file.column().shows(cell.text(), file.cellOf(member).lastExported()))) {
+            return notice(
+                    found + "because it gave one member's mark to the whole group",
+                    "if so, tick " + INDIVIDUALLY + " in the assignment, and add --overwrite");
+        }
+        if (stored.get().compareTo(sent.get()) < 0 && attribution.isFlaggedLate(learner)) {
+            return notice(
+                    found + "because of its own late policy",
+                    "to undo that, set the submission's status to \"None\" in Canvas, and export the gradebook again");
+        }
+        if (sent.get().signum() > 0 && stored.get().signum() > 0 && isAllOrNothing()) {
+            return notice(
+                    found + "because the assignment is graded as \"Complete/Incomplete\"",
+                    "if so, change it to \"Points\", and add --overwrite");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAllOrNothing() {
+        String full = file.column().cell(Points.of(100), true);
+        return file.format().table().rows().stream()
+                .map(row -> row.cell(file.column().index()))
+                .filter(cell -> CellNumbers.parse(cell).orElse(BigDecimal.ZERO).signum() != 0)
+                .allMatch(cell -> file.column().shows(cell, full));
+    }
+
+    private static Optional<Notice> notice(String text, String remedy) {
+        return Optional.of(new Notice(Notice.Kind.PLATFORM, text, remedy));
+    }
+}

@@ -1,0 +1,151 @@
+package gossipkit.grading.gradebook.handin;
+
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.platform.DownloadName;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.MoodleWorksheet;
+import gossipkit.grading.gradebook.platform.NameMatch;
+import gossipkit.grading.gradebook.platform.NamePartMatcher;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.platform.Teams.Team;
+import gossipkit.grading.gradebook.platform.TypedNameMatcher;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the authors of a submission on the roster. If its name has both an id and a person's name, they must agree. */
+final class AuthorMatcher {
+
+    private static final String RENAME = "rename it to the id or e-mail address of its author";
+    private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
+
+    /** If this many ids in a download disagree with the roster, the two use different kinds of id. */
+    private static final int OTHER_NUMBERS_MIN = 3;
+
+    /** An id with at least this many digits does not match by chance. */
+    private static final int DISTINCTIVE_DIGITS_MIN = 5;
+
+    private final Roster roster;
+    private final Set<String> shared;
+    private final Numbering numbering;
+
+    /** How the numbers in the names of downloads relate to the ids of the roster. */
+    private enum Numbering {
+        SAME,
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    AuthorMatcher(Roster roster, List<Submission> all) {
+        this.roster = roster;
+        this.shared =
+                NamePartMatcher.sharedBy(all.stream().map(Submission::name).toList());
+        this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
+    }
+
+    /** A plain roster may have the platform's numbers, or student numbers. Learners with unique names show which. */
+    private Numbering numberingOf(List<Submission> all) {
+        int fitting = 0;
+        int others = 0;
+        for (Submission download : all) {
+            List<Learner> named = roster.withDownloadName(DownloadName.learnerOf(download));
+            if (download.learnerId().isPresent() && named.size() == 1) {
+                if (roster.withId(download.learnerId().get()).contains(named.get(0))) {
+                    fitting++;
+                } else {
+                    others++;
+                }
+            }
+        }
+        if (fitting > Math.max(1, others)) {
+            return Numbering.SAME;
+        }
+        return others >= OTHER_NUMBERS_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
+    }
+
+    /** Finds the authors of a submission. If they are in doubt, the match also says what to do. */
+    NameMatch of(String name, Optional<DownloadName> download) {
+        if (roster.format().isEmpty()) {
+            return NameMatch.of(roster.withExactly(name).stream()
+                    .filter(learner -> learner.toString().equals(name))
+                    .toList());
+        }
+        String author = download.map(DownloadName::learner).orElse(name);
+        return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
+                .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
+                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, shared), renaming()));
+    }
+
+    /** Matches the name and id from a platform's download to a learner or a team. */
+    private NameMatch ofDownload(String name, String id) {
+        NameMatch person = ofPerson(name, id);
+        List<Team> teams = roster.teams().named(name);
+        if (teams.isEmpty()) {
+            boolean mayBeTeam = roster.teams().isEmpty()
+                    && roster.withDownloadName(name).isEmpty()
+                    && !MoodleWorksheet.isHiddenName(name);
+            return withAdvice(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
+        }
+        // A team's number may equal a learner's id by chance.
+        NameMatch team = (person.isSure() ? person : NameMatch.of(List.of())).orTeam(teams);
+        if (team.isSure()
+                && roster.is(RosterFormat::numbersTeamsByMember)
+                && NameMatch.common(team.learners(), owners(id)).isEmpty()) {
+            return NameMatch.unclear(
+                    NameMatch.union(team.learners(), owners(id)),
+                    "has the name of a team, but its id is not that of a member: correct the teams");
+        }
+        return withAdvice(team, "give each team a name of its own");
+    }
+
+    private NameMatch ofPerson(String name, String id) {
+        List<Learner> named = roster.withDownloadName(name);
+        List<Learner> owners = owners(id);
+        if (numbering != Numbering.SAME) {
+            if (id.length() >= DISTINCTIVE_DIGITS_MIN
+                    && !NameMatch.common(named, owners).isEmpty()) {
+                return NameMatch.of(NameMatch.common(named, owners));
+            }
+            boolean contradicts = numbering == Numbering.UNKNOWN
+                    && !named.isEmpty()
+                    && !owners.isEmpty()
+                    && NameMatch.common(named, owners).isEmpty();
+            return contradicts ? NameMatch.contradiction(named, owners) : NameMatch.of(named);
+        }
+        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && MoodleWorksheet.isHiddenName(name);
+        List<Learner> agreeing = owners.stream()
+                .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
+                .toList();
+        if (!agreeing.isEmpty() || owners.isEmpty() && named.isEmpty()) {
+            return NameMatch.of(agreeing);
+        }
+        return disagreement(named, owners);
+    }
+
+    private NameMatch disagreement(List<Learner> named, List<Learner> owners) {
+        if (!named.isEmpty()) {
+            return NameMatch.contradiction(named, owners);
+        }
+        Learner owner = owners.get(0);
+        return NameMatch.unclear(
+                owners,
+                "has the id of " + roster.labelOf(owner)
+                        + (owner.named() ? ", but another name" : ", but the roster has no name to confirm it"));
+    }
+
+    /** The learners to whom the platform may have given that number. */
+    private List<Learner> owners(String id) {
+        return roster.withId(id).stream()
+                .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))
+                .toList();
+    }
+
+    private String renaming() {
+        return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
+    }
+
+    private static NameMatch withAdvice(NameMatch match, String advice) {
+        return new NameMatch(match.learners(), match.doubt().map(doubt -> doubt + ": " + advice));
+    }
+}

@@ -1,0 +1,383 @@
+package gossipkit.grading.gradebook.handin;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.LearnerTerms;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.PlatformDate;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.platform.SubmissionStatus;
+import gossipkit.grading.gradebook.platform.Teams;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Tracks when each learner handed in, counts late days, and collects notices about doubtful times and versions. */
+public final class HandInTracker {
+
+    /** The remedy for a hand-in time that is unknown or doubtful. */
+    public static final String ENTER_DAYS = "enter any late days with --adjust";
+
+    /** The last sentence of the remedy when a late hand-in replaces one that was on time. */
+    public static final String OR_CONFIRM_DAYS = ". To keep the graded code, set days in --adjust";
+
+    private final Roster roster;
+    private final SubmissionAuthors attribution;
+    private final Adjustments adjustments;
+    private final LatePolicy policy;
+    private final Map<String, HandInReceipt> receipts = new HashMap<>();
+    private final Map<Learner, List<Notice>> doubts = new HashMap<>();
+    private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
+    private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
+    private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
+    private final Set<String> unusable = new HashSet<>();
+    private final Set<String> starters = ConcurrentHashMap.newKeySet();
+    private Optional<HandInRecord> record = Optional.empty();
+    private Optional<TypedDaysRecord> typedDays = Optional.empty();
+
+    public HandInTracker(Roster roster, SubmissionAuthors attribution, Adjustments adjustments, LatePolicy policy) {
+        this.roster = roster;
+        this.attribution = attribution;
+        this.adjustments = adjustments;
+        this.policy = policy;
+    }
+
+    /** Adds a submission's receipt, before late days are counted. */
+    public void add(String submission, HandInReceipt receipt) {
+        receipts.put(submission, receipt);
+    }
+
+    /** Notes a submission that has no version to grade. It is neither late nor on time. */
+    public void addUnusable(String submission) {
+        unusable.add(submission);
+    }
+
+    /** Which version of the submission was graded, if there is a choice. */
+    public Optional<String> noteOn(String submission) {
+        return Optional.ofNullable(receipts.get(submission)).flatMap(HandInReceipt::note);
+    }
+
+    /** Gives a submission the time of an earlier attempt with the same code. */
+    public void backdate(String submission, LocalDateTime time) {
+        add(submission, receipts.get(submission).backdated(time));
+    }
+
+    /** Adds the notice for each author of the submission. */
+    public void addNotice(String submission, Notice notice) {
+        attribution.authorsOf(submission).forEach(author -> addNotice(author, notice));
+    }
+
+    private void addNotice(Learner learner, Notice notice) {
+        doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
+    }
+
+    /** Adds the notice for each author for whom the instructor has entered no late days. */
+    public void addUnlessDaysAreTyped(String submission, Notice notice) {
+        attribution.authorsOf(submission).stream()
+                .filter(author -> !hasTypedDays(author))
+                .forEach(author -> addNotice(author, notice));
+    }
+
+    /** Whether the instructor has entered late days, even 0, for an author of the submission. */
+    public boolean hasTypedDays(String submission) {
+        return attribution.authorsOf(submission).stream().anyMatch(this::hasTypedDays);
+    }
+
+    private boolean hasTypedDays(Learner learner) {
+        return adjustments.of(learner).hasTypedDays;
+    }
+
+    public void addOtherVersion(String submission, OtherVersion version) {
+        attribution.authorsOf(submission).forEach(author -> addOtherVersion(author, version));
+    }
+
+    private void addOtherVersion(Learner learner, OtherVersion version) {
+        otherVersions.computeIfAbsent(learner, first -> new ArrayList<>()).add(version);
+    }
+
+    /** Adds an on-time version that later code replaced. Authors with late days from the instructor are skipped. */
+    public void addReplacedVersion(String submission, OtherVersion version) {
+        attribution.authorsOf(submission).stream()
+                .filter(author -> !hasTypedDays(author))
+                .forEach(author -> addOtherVersion(author, version));
+    }
+
+    /** Notes that the graded code is the untouched starter, so nobody has to ask who wrote it. */
+    public void addStarter(String submission) {
+        starters.add(submission);
+    }
+
+    public boolean hasOnlyStarter(Learner learner) {
+        return attribution.submissionsOf(learner).stream().allMatch(own -> starters.contains(own.name()));
+    }
+
+    public List<OtherVersion> otherVersionsOf(Learner learner) {
+        return adjustments.of(learner).mark.isPresent() ? List.of() : otherVersions.getOrDefault(learner, List.of());
+    }
+
+    /** The code of all other versions, which the batch must grade too. */
+    public List<Submission> otherCode() {
+        return roster.learners().stream()
+                .flatMap(learner -> otherVersionsOf(learner).stream())
+                .map(OtherVersion::code)
+                .distinct()
+                .toList();
+    }
+
+    /** Notes an earlier attempt with other code than the graded one. */
+    public void addReplacedAttempt(String submission, LocalDateTime time) {
+        replacedAttempts.computeIfAbsent(submission, first -> new ArrayList<>()).add(time);
+    }
+
+    /** Whether two submissions are from the same learner or team. */
+    public boolean isSameTeam(String submission, String other) {
+        return submission.equals(other)
+                || attribution.authorsOf(submission).stream()
+                        .flatMap(author ->
+                                attribution.teamOf(author).map(Teams.Team::members).orElse(Set.of(author)).stream())
+                        .anyMatch(attribution.authorsOf(other)::contains);
+    }
+
+    /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
+    public void openRecord(Path out, String graded) {
+        record = Optional.of(new HandInRecord(out, graded));
+        typedDays = Optional.of(new TypedDaysRecord(out, graded));
+    }
+
+    /** Adds a notice if late days were entered for code with another hash. Call {@link #openRecord} first. */
+    public void compareWithTypedDays(String submission, Supplier<String> hash) {
+        for (Learner author : attribution.authorsOf(submission)) {
+            adjustments
+                    .of(author)
+                    .lateDays
+                    .filter(any -> hasTypedDays(author)
+                            && attribution.onlySubmissionOf(author).isPresent())
+                    .flatMap(days -> typedDays.orElseThrow().add(author, days, hash.get()))
+                    .ifPresent(notice -> addNotice(author, notice));
+        }
+    }
+
+    /** Checks that the roster's time belongs to the code with that hash. Call {@link #openRecord} first. */
+    public void compareWithRecord(String submission, Supplier<String> hash) {
+        for (Learner author : attribution.authorsOf(submission)) {
+            rosterTimeOf(author)
+                    .filter(any -> attribution.onlySubmissionOf(author).isPresent())
+                    .flatMap(time -> record.orElseThrow().add(author, time, hash.get()))
+                    .ifPresent(doubt -> {
+                        recordedTimes.put(author, doubt.time());
+                        addNotice(author, new Notice(Notice.Kind.HAND_IN, doubt.text(), doubt.remedy()));
+                    });
+        }
+    }
+
+    public void write(OutputFolder out) {
+        record.ifPresent(open -> open.write(out));
+        typedDays.ifPresent(open -> open.write(out));
+    }
+
+    /** The last minute that is on time for all authors of a submission; empty without a deadline or an extension. */
+    public Optional<LocalDateTime> dueTimeOf(String submission, Optional<Deadline> deadline) {
+        List<Learner> team = attribution.authorsOf(submission);
+        List<LocalDateTime> times = new ArrayList<>();
+        Stream.concat(deadline.stream(), extensionsOf(team)).forEach(due -> times.add(due.lastMinute()));
+        if (!times.isEmpty()) {
+            team.forEach(member ->
+                    roster.format().flatMap(format -> format.dueDateOf(member)).ifPresent(times::add));
+        }
+        return times.stream().max(Comparator.naturalOrder());
+    }
+
+    private Stream<Deadline> extensionsOf(List<Learner> team) {
+        return team.stream().flatMap(member -> adjustments.of(member).extension.stream());
+    }
+
+    /** The whole minutes from a due time to a hand-in; negative if it is early. */
+    public static Duration delay(LocalDateTime due, LocalDateTime time) {
+        return Duration.between(due, time.truncatedTo(ChronoUnit.MINUTES));
+    }
+
+    /**
+     * Counts late days from the hand-in times. Late days that were added before count instead.
+     *
+     * @param deadline empty if the platform's own due date counts
+     * @throws UsageError if the roster does not tell what is needed
+     */
+    public void countLateDays(Optional<Deadline> deadline) {
+        if (deadline.isEmpty() && !roster.is(RosterFormat::hasStatus)) {
+            throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
+                    + " --roster. With another roster, use --late");
+        }
+        for (Learner learner : roster.learners()) {
+            if (adjustments.of(learner).lateDays.isEmpty()) {
+                attribution.submissionsOf(learner).stream()
+                        .filter(one -> !unusable.contains(one.name()))
+                        .findFirst()
+                        .flatMap(one -> count(learner, one.name(), deadline))
+                        .ifPresent(doubt -> addNotice(learner, doubt));
+            }
+        }
+    }
+
+    /** Sets the learner's late days, and returns what the instructor should check. */
+    private Optional<Notice> count(Learner learner, String submission, Optional<Deadline> deadline) {
+        LearnerTerms terms = adjustments.of(learner);
+        List<Learner> team = attribution.authorsOf(submission);
+        Optional<LocalDateTime> due = dueTimeOf(submission, deadline);
+
+        terms.handInTime = due.flatMap(any -> timeOf(learner));
+        terms.lateDays = Optional.of(BigDecimal.ZERO);
+        Optional<Long> reported = team.stream()
+                .flatMap(member -> reportedDelayOf(member).stream())
+                .map(policy::daysOf)
+                .min(Comparator.naturalOrder());
+        // The platform knows nothing of an extension in the instructor's table.
+        Optional<Long> comparable =
+                reported.filter(any -> extensionsOf(team).findAny().isEmpty());
+        Optional<Long> counted = terms.handInTime
+                .map(time -> policy.daysOf(delay(due.orElseThrow(), time)))
+                .map(measured -> deadline.isEmpty() ? Math.min(measured, reported.orElse(measured)) : measured)
+                .or(() -> comparable);
+        if (counted.isEmpty()) {
+            return Optional.of(onTimeSince("the hand-in time is unknown")).filter(any -> !isOnTimeByPlatform(learner));
+        }
+        long days = counted.get();
+        Optional<String> unread =
+                due.filter(any -> days > reported.orElse(0L)).flatMap(time -> unreadDueDateOf(submission, time));
+        if (unread.isPresent()) {
+            return unread.map(HandInTracker::onTimeSince);
+        }
+        terms.lateDays = Optional.of(BigDecimal.valueOf(days));
+        if (days > 0) {
+            Stream.of(due, platformDueTimeOf(learner).filter(any -> deadline.isEmpty()))
+                    .flatMap(Optional::stream)
+                    .max(Comparator.naturalOrder())
+                    .flatMap(time -> replacedWorkOf(learner, submission, time))
+                    .ifPresent(notice -> addNotice(learner, notice));
+        }
+        return comparable
+                .filter(other -> other != days)
+                .map(other -> new Notice(
+                        Notice.Kind.HAND_IN,
+                        "late days: " + days + " by the course's deadline, which counts, but " + other
+                                + " by the roster's status",
+                        "compare the due dates and the time zones, or set days in --adjust"));
+    }
+
+    private static Notice onTimeSince(String cause) {
+        return new Notice(Notice.Kind.HAND_IN, "counts as on time, since " + cause, ENTER_DAYS);
+    }
+
+    /** The platform's due time: the hand-in time minus the delay in the roster's status, which may be rounded. */
+    private Optional<LocalDateTime> platformDueTimeOf(Learner learner) {
+        return rosterTimeOf(learner)
+                .flatMap(time -> statusOf(learner).delay().map(delay -> time.minusMinutes(delay.toMinutes())));
+    }
+
+    /** The notice for a late learner's last on-time hand-in, in the download or in the record. */
+    private Optional<Notice> replacedWorkOf(Learner learner, String submission, LocalDateTime due) {
+        List<LocalDateTime> recorded = record.map(open -> open.timesOf(learner)).orElse(List.of());
+        String remedy = replacedAttempts.containsKey(submission)
+                ? HandInReceipt.REMOVE_ATTEMPTS
+                : "to count that one, grade the earlier download with another --out, and set mark in --adjust";
+        return replacedAttempts.getOrDefault(submission, recorded).stream()
+                .filter(time -> policy.daysOf(delay(due, time)) == 0)
+                .max(Comparator.naturalOrder())
+                .map(time -> new Notice(
+                        Notice.Kind.OTHER_WORK,
+                        "a late hand-in replaces that of " + PlatformDate.text(time) + ", which was on time",
+                        remedy + OR_CONFIRM_DAYS));
+    }
+
+    private Optional<String> unreadDueDateOf(String submission, LocalDateTime due) {
+        return attribution.authorsOf(submission).stream()
+                .flatMap(member -> roster.format().flatMap(format -> format.unreadDueDateOf(member, due)).stream())
+                .findFirst()
+                .map(header ->
+                        "the roster's column \"" + header + "\" may hold a later due date, which the kit cannot read");
+    }
+
+    /** The delay in the roster's status, reduced if the record shows that the same code was handed in earlier. */
+    private Optional<Duration> reportedDelayOf(Learner learner) {
+        Duration earlier = Optional.ofNullable(recordedTimes.get(learner))
+                .map(time -> Duration.between(time, rosterTimeOf(learner).orElseThrow()))
+                .orElse(Duration.ZERO);
+        return statusOf(learner)
+                .delay()
+                .map(delay -> earlier.isZero() ? delay : delay.minus(earlier).truncatedTo(ChronoUnit.MINUTES));
+    }
+
+    /** A download that flags some submissions as late thereby says that the others are not. */
+    private boolean isOnTimeByPlatform(Learner learner) {
+        return receiptOf(learner).filter(receipt -> !receipt.late()).isPresent()
+                && receipts.values().stream().anyMatch(HandInReceipt::late);
+    }
+
+    /** The hand-in time. A time from the download or repository takes priority over the roster's. */
+    private Optional<LocalDateTime> timeOf(Learner learner) {
+        formatWithTimesOf(learner).ifPresent(format -> format.requireReadableTime(learner));
+        return receiptOf(learner)
+                .flatMap(HandInReceipt::time)
+                .or(() -> Optional.ofNullable(recordedTimes.get(learner)))
+                .or(() -> rosterTimeOf(learner));
+    }
+
+    private Optional<LocalDateTime> rosterTimeOf(Learner learner) {
+        return formatWithTimesOf(learner).flatMap(format -> format.handInTimeOf(learner));
+    }
+
+    /** Empty for a reopened attempt, whose time is when the instructor reopened it. */
+    private Optional<RosterFormat> formatWithTimesOf(Learner learner) {
+        return roster.format().filter(any -> statusOf(learner).state() != SubmissionStatus.State.REOPENED);
+    }
+
+    private Optional<HandInReceipt> receiptOf(Learner learner) {
+        return attribution.onlySubmissionOf(learner).map(only -> receipts.get(only.name()));
+    }
+
+    public SubmissionStatus statusOf(Learner learner) {
+        return roster.format().map(format -> format.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
+    }
+
+    public List<Notice> noticesOf(Learner learner) {
+        Optional<String> counted = adjustments
+                .of(learner)
+                .lateDays
+                .map(days -> " on the platform, and counts as "
+                        + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
+        List<Notice> notices = new ArrayList<>();
+        if (!attribution.submissionsOf(learner).isEmpty()) {
+            notices.addAll(Notice.of(statusOf(learner), counted));
+        }
+        receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted, hasTypedDays(learner))));
+        LearnerTerms terms = adjustments.of(learner);
+        boolean platformAgrees = terms.lateDays.isPresent()
+                && terms.lateDays.equals(
+                        statusOf(learner).delay().map(policy::daysOf).map(BigDecimal::valueOf));
+        if (platformAgrees
+                || hasTypedDays(learner)
+                || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
+            notices.removeIf(notice -> notice.kind() == Notice.Kind.LATE);
+        }
+        notices.addAll(doubts.getOrDefault(learner, List.of()));
+        return notices;
+    }
+}

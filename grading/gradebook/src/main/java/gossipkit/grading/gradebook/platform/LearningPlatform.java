@@ -1,0 +1,76 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Table;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A learning platform: how its downloads are named, and how its gradebook is read and written. */
+public enum LearningPlatform {
+    BRIGHTSPACE("Brightspace", new BrightspaceNaming(), BrightspaceExport::recognise),
+    BLACKBOARD("Blackboard", new BlackboardNaming(), BlackboardExport::recognise),
+    MOODLE("Moodle", new MoodleNaming(), MoodleWorksheet::recognise),
+    CANVAS("Canvas", new CanvasNaming(), CanvasExport::recognise),
+    ILIAS("ILIAS", new IliasNaming(), table -> Optional.empty());
+
+    private final String title;
+    private final DownloadNaming naming;
+    private final Function<Table, Optional<RosterFormat>> gradebook;
+
+    LearningPlatform(String title, DownloadNaming naming, Function<Table, Optional<RosterFormat>> gradebook) {
+        this.title = title;
+        this.naming = naming;
+        this.gradebook = gradebook;
+    }
+
+    /** The parsed names, by entry. Each platform reads the entries that those before it have left. */
+    public static Map<String, DownloadName> namesOf(List<String> entries, Optional<Roster> roster) {
+        Map<String, DownloadName> names = new TreeMap<>();
+        for (LearningPlatform platform : values()) {
+            List<String> left =
+                    entries.stream().filter(entry -> !names.containsKey(entry)).toList();
+            names.putAll(platform.naming.read(left, roster));
+        }
+        return names;
+    }
+
+    /** Parses one name. The entry may be copied from a download, so only neighbours of the same form matter. */
+    public static Optional<DownloadName> nameOf(String entry, List<String> beside) {
+        Stream<String> others = Stream.of(values())
+                .filter(platform -> platform.fits(entry))
+                .flatMap(platform -> beside.stream().filter(platform::fits));
+        List<String> alike = Stream.concat(Stream.of(entry), others).distinct().toList();
+        return Optional.ofNullable(namesOf(alike, Optional.empty()).get(entry));
+    }
+
+    /** The format of the platform that has written the table, or else that of a plain table. */
+    public static RosterFormat formatOf(Table table) {
+        return Stream.of(values())
+                .flatMap(platform -> platform.gradebook.apply(table).stream())
+                .findFirst()
+                .orElseGet(() -> new PlainRoster(table));
+    }
+
+    /** The parsed name of a receipt, typed text or link; empty for other entries. */
+    public static Optional<DownloadName> textOf(String entry) {
+        return Stream.of(values())
+                .flatMap(platform -> platform.naming.readText(entry).stream())
+                .findFirst();
+    }
+
+    public DownloadNaming naming() {
+        return naming;
+    }
+
+    boolean fits(String entry) {
+        return naming.read(entry).isPresent();
+    }
+
+    @Override
+    public String toString() {
+        return title;
+    }
+}

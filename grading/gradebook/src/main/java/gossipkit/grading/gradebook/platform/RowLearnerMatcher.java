@@ -1,0 +1,197 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.table.InputRow;
+import gossipkit.grading.gradebook.table.NormalizedWords;
+import gossipkit.grading.gradebook.table.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the learners whom each row of an instructor's table names. The name and the ids in a row must agree. */
+public final class RowLearnerMatcher {
+
+    private final Roster roster;
+    private final PersonColumns columns;
+    private final int group;
+    private final Function<String, Optional<NameMatch>> submissions;
+
+    /** @param submissions gives the authors if a text is the name of a submission */
+    public RowLearnerMatcher(Roster roster, Table table, Function<String, Optional<NameMatch>> submissions) {
+        this.roster = roster;
+        this.columns = new PersonColumns(table);
+        this.group = table.indexOf(PersonColumns.GROUP);
+        this.submissions = submissions;
+    }
+
+    /** Whether the row matches anybody on the roster, which a title line does not. */
+    public boolean mentionsSomebody(InputRow row) {
+        return !match(row).learners().isEmpty();
+    }
+
+    /** Warns if a line that is skipped as a title looks like a learner's. */
+    public void checkTitle(InputRow title, UnknownNamePolicy unknown) {
+        if (title.cells().stream().filter(cell -> !cell.isEmpty()).count() > 1 && mentionsSomebody(title)) {
+            unknown.warn(title.place() + " is ignored, because it stands above the header: move it below");
+        }
+    }
+
+    /**
+     * Whether the row names somebody who is not on the roster, such as a learner who has left. If so, prints a warning.
+     *
+     * @throws UsageError if the name looks like a typo
+     */
+    public boolean skipsStranger(InputRow row, UnknownNamePolicy unknown) {
+        Optional<String> name = nameIn(row, columns, group);
+        if (name.isEmpty() || mentionsSomebody(row)) {
+            name.ifPresent(unknown::addFitted);
+            return false;
+        }
+        unknown.meantBy(name.get(), roster).ifPresent(meant -> {
+            throw wrong(
+                    row,
+                    "is nobody in this cohort; did you mean " + Harmless.name(meant)
+                            + "? Correct the line, or remove it");
+        });
+        String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
+        unknown.warn(wrong(row, cause + validNames()).getMessage());
+        return true;
+    }
+
+    /** What the row calls its learner or team: the name, or else an id, or else the group. */
+    static Optional<String> nameIn(InputRow row, PersonColumns columns, int group) {
+        return Stream.of(
+                        Stream.of(columns.name(row)),
+                        columns.idColumns().stream().map(row::cell),
+                        Stream.of(row.cell(group)))
+                .flatMap(Function.identity())
+                .filter(cell -> !cell.isEmpty())
+                .findFirst();
+    }
+
+    /** @throws UsageError unless the row means exactly one learner */
+    Learner learnerIn(InputRow row) {
+        List<Learner> found = learnersIn(row);
+        if (found.size() > 1) {
+            throw wrong(row, "is a team: write the name, id or e-mail address of one learner");
+        }
+        return found.get(0);
+    }
+
+    /** @throws UsageError unless the row means exactly one learner, or one team */
+    public List<Learner> learnersIn(InputRow row) {
+        NameMatch match = match(row);
+        if (match.learners().isEmpty()) {
+            throw wrong(row, "is nobody in this cohort: write " + validNames());
+        }
+        if (!match.isSure()) {
+            throw wrong(row, match.doubt().orElseThrow() + ": write one id or e-mail address");
+        }
+        return match.learners();
+    }
+
+    private String validNames() {
+        return roster.format().isPresent()
+                ? "a name, id or e-mail address of the roster"
+                : "the name of a submission, or add --roster";
+    }
+
+    /** An error about the cell that names the learner. */
+    public UsageError wrong(InputRow row, String cause) {
+        List<Integer> ids = filledIds(row);
+        int name = columns.nameColumn(row);
+        if (!row.cell(name).isEmpty()) {
+            return row.wrong(name, cause);
+        }
+        if (!ids.isEmpty()) {
+            return row.wrong(ids.get(0), cause);
+        }
+        return row.wrong(
+                group >= 0 ? group : name >= 0 ? name : columns.idColumns().get(0), cause);
+    }
+
+    private NameMatch match(InputRow row) {
+        String name = columns.name(row);
+        List<Integer> ids = filledIds(row);
+        if (name.isEmpty() && ids.isEmpty()) {
+            return NameMatch.of(List.of()).orTeam(roster.teams().named(row.cell(group)));
+        }
+        NameMatch named = name.isEmpty() ? NameMatch.of(List.of()) : byName(name);
+        List<List<Learner>> owners = ids.stream()
+                .map(column -> byId(row, column))
+                .filter(found -> !found.isEmpty())
+                .toList();
+        if (owners.isEmpty()) {
+            return named.isSure() && hasOtherId(named.learners().get(0), row)
+                    ? NameMatch.unclear(named.learners(), "has another id on the roster")
+                    : named;
+        }
+        List<Learner> agreeing = owners.stream().reduce(NameMatch::common).orElseThrow().stream()
+                .filter(learner -> name.isEmpty() || agrees(learner, name, named))
+                .toList();
+        return agreeing.isEmpty()
+                ? NameMatch.unclear(
+                        owners.get(0),
+                        "does not agree with the other cells: one of them means "
+                                + roster.labelOf(owners.get(0).get(0)))
+                : NameMatch.of(agreeing);
+    }
+
+    private List<Integer> filledIds(InputRow row) {
+        return columns.idColumns().stream()
+                .filter(column -> !row.cell(column).isEmpty())
+                .toList();
+    }
+
+    private NameMatch byName(String name) {
+        List<Learner> exact = roster.withExactly(name);
+        if (!exact.isEmpty()) {
+            return NameMatch.of(exact).orTeam(roster.teams().named(name));
+        }
+        return submissions
+                .apply(name)
+                .filter(NameMatch::isSure)
+                .orElseGet(() -> new TypedNameMatcher(roster).findConfirmed(name));
+    }
+
+    private List<Learner> byId(InputRow row, int column) {
+        String id = PersonColumns.id(row, column);
+        List<Learner> byMail = id.contains("@") ? roster.withExactly(id) : List.of();
+        return (byMail.isEmpty() ? roster.withId(id) : byMail)
+                .stream()
+                        .filter(learner -> columns.mayBeOfPlatform(column) || !isOnlyPlatformId(learner, id))
+                        .toList();
+    }
+
+    private static boolean isOnlyPlatformId(Learner learner, String id) {
+        Optional<String> number = Roster.withoutZeros(id);
+        return number.isPresent()
+                && number.equals(Roster.withoutZeros(learner.id()))
+                && learner.idsAndLogins().map(Roster::withoutZeros).noneMatch(number::equals);
+    }
+
+    /** A short form such as "Okafor" is enough, unless it is somebody else's whole name. */
+    private static boolean agrees(Learner learner, String name, NameMatch named) {
+        if (!named.learners().isEmpty()) {
+            return named.learners().contains(learner);
+        }
+        return !learner.named()
+                || learner.answersTo(name)
+                || !NormalizedWords.of(name).isEmpty() && learner.nameWords().containsAll(NormalizedWords.of(name));
+    }
+
+    /** No id of the row is on the roster. That is a contradiction only if the roster has ids of the same kind. */
+    private boolean hasOtherId(Learner learner, InputRow row) {
+        return filledIds(row).stream()
+                .map(column -> PersonColumns.id(row, column))
+                .anyMatch(id -> learner.ids().stream().anyMatch(own -> areSameKind(id, own)));
+    }
+
+    private static boolean areSameKind(String one, String other) {
+        return one.contains("@") && other.contains("@")
+                || Roster.withoutZeros(one).isPresent()
+                        && Roster.withoutZeros(other).isPresent();
+    }
+}

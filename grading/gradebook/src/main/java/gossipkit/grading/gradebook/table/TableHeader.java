@@ -1,0 +1,141 @@
+package gossipkit.grading.gradebook.table;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The header line of a table. Finding it also chooses among the {@link CellGrid}s that a file can be split into.
+ *
+ * @param grid the grid in which the table was found
+ * @param index of the header among the grid's lines; -1 if the file has none
+ */
+record TableHeader(CellGrid grid, int index, List<String> names) {
+
+    /** How many lines may stand above the header. */
+    static final int TITLE_LINES_MAX = 50;
+
+    private static final int QUOTE_CHARS_MAX = 200;
+
+    /**
+     * Finds the line that names the most columns of the layout. That also decides the separator, or the sheet.
+     *
+     * @param grids at least one
+     * @throws UsageError if a column is missing, or several sheets could be meant
+     */
+    static TableHeader find(List<CellGrid> grids, TableLayout layout) {
+        List<TableHeader> found =
+                grids.stream().flatMap(grid -> bestOf(grid, layout).stream()).toList();
+        if (found.isEmpty()) {
+            return assumed(grids, layout);
+        }
+        requireOneSheet(found.stream()
+                .filter(header -> layout.missingIn(header.keys()).isEmpty())
+                .map(TableHeader::grid)
+                .toList());
+        TableHeader best = Collections.max(found, byColumns(layout).thenComparing(header -> header.names.size()));
+        List<Column> missing = layout.missingIn(best.keys());
+        if (!missing.isEmpty()) {
+            throw new UsageError(best.place() + ": there is no column \""
+                    + missing.get(0).name() + "\" in " + quoted(best.names) + ": " + layout.advice());
+        }
+        return best;
+    }
+
+    private static Optional<TableHeader> bestOf(CellGrid grid, TableLayout layout) {
+        return IntStream.range(0, Math.min(grid.lines().size(), TITLE_LINES_MAX))
+                .mapToObj(index ->
+                        new TableHeader(grid, index, grid.lines().get(index).cells()))
+                .filter(header -> layout.columnsNamedIn(header.keys()) > 0)
+                .max(byColumns(layout));
+    }
+
+    private static Comparator<TableHeader> byColumns(TableLayout layout) {
+        return Comparator.comparing(
+                        (TableHeader header) -> layout.missingIn(header.keys()).isEmpty())
+                .thenComparing(header -> layout.columnsNamedIn(header.keys()));
+    }
+
+    /** Without a header, the correct separator is the one that puts fitting values into the most rows. */
+    private static TableHeader assumed(List<CellGrid> grids, TableLayout layout) {
+        if (layout.values().isEmpty()) {
+            throw noHeader(
+                    Collections.max(
+                            grids, Comparator.comparing(grid -> grid.lines().size())),
+                    layout);
+        }
+        requireOneSheet(grids);
+        CellGrid best = Collections.max(
+                grids,
+                Comparator.comparing((CellGrid grid) -> fittingLines(grid, layout))
+                        .thenComparing(CellGrid::isComplete)
+                        .thenComparing(TableHeader::subjectChars, Comparator.reverseOrder()));
+        List<String> names = new ArrayList<>(Collections.nCopies(margin(best), ""));
+        names.addAll(layout.defaultHeader());
+        return new TableHeader(best, -1, names);
+    }
+
+    private static UsageError noHeader(CellGrid grid, TableLayout layout) {
+        grid.requireComplete();
+        String found = grid.lines().isEmpty()
+                ? " is empty"
+                : " has no header that the kit knows (it begins with "
+                        + quoted(grid.lines().get(0).cells()) + ")";
+        return new UsageError(grid.source() + found + ": " + layout.advice());
+    }
+
+    private static long fittingLines(CellGrid grid, TableLayout layout) {
+        int firstValue = margin(grid) + 1;
+        return grid.lines().stream()
+                .filter(line -> IntStream.range(0, layout.values().size())
+                        .allMatch(i -> fits(layout.values().get(i), line.cell(firstValue + i))))
+                .count();
+    }
+
+    private static boolean fits(Column column, String cell) {
+        return column.kind() == Column.Kind.NUMBER ? CellNumbers.parse(cell).isPresent() : !cell.isEmpty();
+    }
+
+    /** The total length of the first column. Of two equally good separators, the one that splits earlier wins. */
+    private static long subjectChars(CellGrid grid) {
+        int subject = margin(grid);
+        return grid.lines().stream()
+                .mapToLong(line -> line.cell(subject).length())
+                .sum();
+    }
+
+    /** How many empty columns are left of the table. */
+    private static int margin(CellGrid grid) {
+        return grid.lines().stream()
+                .mapToInt(line ->
+                        (int) line.cells().stream().takeWhile(String::isEmpty).count())
+                .min()
+                .orElse(0);
+    }
+
+    private static void requireOneSheet(List<CellGrid> grids) {
+        if (grids.size() > 1 && grids.get(0).separator().isEmpty()) {
+            throw new UsageError("several sheets could be the table ("
+                    + grids.stream().limit(3).map(CellGrid::source).collect(Collectors.joining("; "))
+                    + "): save the right one as a file of its own");
+        }
+    }
+
+    private static String quoted(List<String> cells) {
+        return "\"" + Harmless.line(String.join(", ", cells), QUOTE_CHARS_MAX) + "\"";
+    }
+
+    List<String> keys() {
+        return names.stream().limit(Table.COLUMNS_MAX).map(NormalizedWords::key).toList();
+    }
+
+    String place() {
+        return index < 0 ? grid.source() : grid.place(grid.lines().get(index).number());
+    }
+}

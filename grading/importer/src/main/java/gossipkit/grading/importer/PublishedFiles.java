@@ -1,0 +1,162 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.compiler.SourceMembers;
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.StarterFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides where an imported lab stores the files that learners get: in its project folder or in its starter. A file
+ * that is the same in starter and solution is stored once, in the project, so that one edit reaches both learners and
+ * grader.
+ *
+ * @param roles the role of each file that has one, by the file's path
+ */
+record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, ImportOptions options) {
+
+    private ExerciseFolder folder() {
+        return java.exercise().folder();
+    }
+
+    private Optional<ExerciseSource> sourceAt(String path) {
+        return folder().sources().stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst();
+    }
+
+    boolean isHandedOut(String path) {
+        return roles.get(path) == FileRole.GIVEN || roles.get(path) == FileRole.TESTS;
+    }
+
+    private boolean isWhole(String path) {
+        return isHandedOut(path)
+                && sourceAt(path).map(java::cutFrom).orElse(List.of()).isEmpty();
+    }
+
+    private boolean isAskedFor(String path) {
+        return options.published().anyMatch(name -> ExerciseFolder.liesIn(path, name))
+                || sourceAt(path).filter(java::isPublishedByOption).isPresent();
+    }
+
+    /** The starter's copy of a file of the project. */
+    Optional<Path> copyOf(String path) {
+        return path.endsWith(".java")
+                ? sourceAt(path).flatMap(folder()::inStarter).map(ExerciseSource::file)
+                : folder().starterFiles()
+                        .copyOf(path)
+                        .map(folder().starterFiles().files()::get);
+    }
+
+    boolean isSameInStarter(String path) {
+        return path.endsWith(".java")
+                ? sourceAt(path).filter(folder()::isSameInStarter).isPresent()
+                : folder().starterFiles().hasSame(path);
+    }
+
+    /** The file to store at that path. For shared code, the starter's copy is used, since comments may differ. */
+    Path stored(String path) {
+        boolean isTested = java.exercise().isTestsOnly() && roles.get(path) == FileRole.LEARNER;
+        boolean isShared =
+                path.endsWith(".java") && (isHandedOut(path) || isTested) && isSameInStarter(path) && !isAskedFor(path);
+        return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
+    }
+
+    /** The paths that the teacher hands out on purpose. The search for leaked solutions skips them. */
+    List<String> published(EarlierLab earlier) {
+        return roles.keySet().stream()
+                .filter(this::isHandedOut)
+                .filter(path -> isAskedFor(path)
+                        || earlier.hasPublished(path, stored(path))
+                        || folder().starterFiles().isNamed() && isSameInStarter(path))
+                .toList();
+    }
+
+    /** The starter that {@code --starter} names, without the files that the project stores or an option hides. */
+    ImportedStarter starter() throws IOException {
+        Map<Path, List<String>> originals = new HashMap<>();
+        roles.keySet()
+                .forEach(path -> copyOf(path)
+                        .ifPresent(copy -> originals
+                                .computeIfAbsent(copy, first -> new ArrayList<>())
+                                .add(path)));
+        boolean usesSolutionsBuild = !folder().starterFiles().hasBuildFile()
+                && roles.keySet().stream().filter(this::isHandedOut).anyMatch(BuildFile.NAME.asMatchPredicate());
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (Map.Entry<String, Path> entry : folder().starterFiles().files().entrySet()) {
+            Path file = entry.getValue();
+            Optional<ExerciseSource> source = folder().starter().stream()
+                    .filter(one -> one.file().equals(file))
+                    .findFirst();
+            String target = source.filter(one -> usesSolutionsBuild
+                            || one.sourceRoot().isEmpty()
+                                    && !folder().starterFiles().hasBuildFile())
+                    .map(one -> ImportedStarter.pathOf(one, java))
+                    .orElse(entry.getKey());
+            List<String> paths = originals.getOrDefault(file, List.of());
+            Predicate<String> namesIt =
+                    name -> source.filter(one -> one.isNamed(name)).isPresent()
+                            || ExerciseFolder.liesIn(entry.getKey(), name)
+                            || file.startsWith(folder().root())
+                                    && ExerciseFolder.liesIn(PathOrder.nameIn(folder().root(), file), name);
+            boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
+                    || options.hidden().stream().anyMatch(namesIt)
+                            && paths.stream().allMatch(this::isSameInStarter);
+            if (!isKeptBack && paths.stream().noneMatch(path -> projectDecides(path, file, target))) {
+                Optional<ExerciseSource> test =
+                        paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
+                files.put(
+                        target,
+                        test.isPresent()
+                                ? withoutShared(hiddenByOption(test.get()), test.get(), source.orElseThrow())
+                                : Files.readAllBytes(file));
+            }
+        }
+        return new ImportedStarter(files, ImportedStarter.Origin.NAMED);
+    }
+
+    /** Whether the project's file replaces the starter's copy, as when the only copy holds a hidden test. */
+    private boolean projectDecides(String path, Path copy, String target) {
+        Path file = folder().files().get(path);
+        if (isHandedOut(path) && isAskedFor(path) && !isSameInStarter(path)) {
+            return true;
+        } else if (!isWhole(path)) {
+            return file.equals(copy) && (roles.get(path) == FileRole.PRIVATE || roles.get(path) == FileRole.TESTS);
+        }
+        boolean isSideBySide = StarterFolder.isInVersion(java.mainClass().path());
+        return isSameInStarter(path)
+                && (target.equals(path) || isSideBySide && target.equals(StarterFolder.withoutVersion(path)));
+    }
+
+    private List<String> hiddenByOption(ExerciseSource test) {
+        return new SourceMembers(test.text())
+                .tokens().keySet().stream()
+                        .filter(member -> options.hidden().stream()
+                                .anyMatch(name -> name.contains("#")
+                                        && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
+                        .toList();
+    }
+
+    /** Returns the starter's copy of a test, without the listed members that are the same as in the solution. */
+    static byte[] withoutShared(List<String> members, ExerciseSource test, ExerciseSource copy) throws IOException {
+        SourceMembers ofCopy = new SourceMembers(copy.text());
+        List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);
+        List<String> shared = members.stream()
+                .filter(name -> !differing.contains(name.replaceAll("[#$]", ".")))
+                .toList();
+        return shared.isEmpty()
+                ? Files.readAllBytes(copy.file())
+                : ofCopy.without(shared).getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,288 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Options;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
+import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.TableLayout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Saves the batch options that change marks or what reports reveal in the results folder, one file each. A later run
+ * into that folder reuses these "kept" options unless they are given again or forgotten.
+ */
+final class KeptOptions {
+
+    /** The columns of --adjust that do not count, because they were notes in release 1.2.0. */
+    static final String NOTES = "notes";
+
+    /** The options that a results folder can keep. */
+    static final List<String> NAMES = List.of(
+            "adjust",
+            "anonymous",
+            "at-deadline",
+            "column",
+            "comments",
+            "course",
+            "groups",
+            "hidden-seed",
+            "hide-mutants",
+            "hint",
+            "late",
+            "late-cost",
+            "late-from-roster",
+            NOTES,
+            "roster",
+            "seed",
+            "show-hidden");
+
+    private static final String LAB = "lab.txt";
+    private static final String FITTED = "fitted-names";
+    private static final List<String> NAMING = List.of("adjust", "late", "groups");
+    private static final List<String> ADJUSTING = List.of("adjust", "late");
+    private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
+
+    private final Path out;
+    private final Path folder;
+    private final Consumer<String> notices;
+    private final Map<String, byte[]> given = new TreeMap<>();
+    private final List<String> replaced = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final Map<String, String> inherited = new TreeMap<>();
+    private final LastRun lastRun;
+    private final UnknownNamePolicy unknownNames = new UnknownNamePolicy(this::warn);
+
+    /** A leak cannot be undone, so its warning stands below all others. */
+    private Optional<String> lastWarning = Optional.empty();
+
+    /** Each lab keeps its own options, since downloads of two labs often share a name and so a results folder. */
+    KeptOptions(Path out, Lab lab, Consumer<String> notices) {
+        this.out = out;
+        this.notices = notices;
+        Path top = out.resolve("terms");
+        String first =
+                Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
+        this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
+        given.put(LAB, line(lab.id()));
+        if (!folder.equals(top)) {
+            warn(out + " was first used for the lab " + first + ". Its options do not apply to " + lab
+                    + ", and its reports and marks are replaced. Give each lab its own folder with --out");
+        }
+        this.lastRun = new LastRun(lab, this);
+        text(FITTED).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
+    }
+
+    UnknownNamePolicy unknownNames() {
+        return unknownNames;
+    }
+
+    LastRun lastRun() {
+        return lastRun;
+    }
+
+    /** Treats a value as kept, though the folder has no file for it yet. */
+    void inherit(String option, String value) {
+        inherited.put(option + ".txt", value);
+    }
+
+    /** @throws UsageError if no folder keeps such an option */
+    void forget(String option) {
+        if (!NAMES.contains(option)) {
+            throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
+        }
+        String stem = option.equals("hidden-seed") ? "seed" : option;
+        inherited.remove(stem + ".txt");
+        replaced.add(stem + ".txt");
+        TABLE_ENDINGS.forEach(ending -> replaced.add(stem + ending));
+    }
+
+    private Optional<Path> keptFile(String name) {
+        return Optional.of(folder.resolve(name)).filter(file -> !replaced.contains(name) && Files.exists(file));
+    }
+
+    Path out() {
+        return out;
+    }
+
+    void tell(String notice) {
+        notices.accept(notice);
+    }
+
+    /** Shows a warning now, and again after the summary. */
+    void warn(String warning) {
+        warnings.add(warning);
+        tell(warning);
+    }
+
+    /** Repeats what may have changed the marks by accident, since the summary pushes it off the screen. */
+    void repeatWarnings() {
+        Stream.concat(warnings.stream(), lastWarning.stream())
+                .forEach(warning -> tell("before you use these marks: " + warning));
+    }
+
+    /**
+     * The table that the option names, or else the kept one.
+     *
+     * @throws UsageError if it cannot be read
+     */
+    Optional<Table> table(String option, Optional<Path> named, TableLayout layout) {
+        List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
+        Optional<Path> kept =
+                names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
+        if (NAMING.contains(option) && (kept.isPresent() || named.isPresent())) {
+            lastRun.names().forEach(unknownNames::addFitted);
+            kept.filter(any -> text(FITTED).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
+        }
+        if (named.isEmpty()) {
+            kept.ifPresent(file -> tellOfUse(option, file.toString()));
+            return kept.map(file -> Table.read(file, layout, notices));
+        }
+        Path file = named.get();
+        Table table = Table.read(file, layout, notices);
+        if (kept.isPresent() && ADJUSTING.contains(option)) {
+            warnOfDroppedRows(kept.get(), table, layout);
+        }
+        String ending = TABLE_ENDINGS.stream()
+                .filter(file.toString()::endsWith)
+                .findFirst()
+                .orElse(".csv");
+        try {
+            given.put(option + ending, Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
+        }
+        replaced.addAll(names);
+        return Optional.of(table);
+    }
+
+    /** Accepts the table's names as known learners. Releases up to 1.4.0 did not save which names had matched. */
+    private void acceptNamesIn(Path kept, TableLayout layout) {
+        try {
+            unknownNames.addFitted(Table.read(kept, layout, warning -> {}));
+        } catch (UsageError e) {
+            tell("the names in " + kept + " are unknown to this run, because it cannot be read");
+        }
+    }
+
+    /** An instructor may think that a second table adds to the first. */
+    private void warnOfDroppedRows(Path kept, Table table, TableLayout layout) {
+        try {
+            Set<String> dropped = rowsOf(Table.read(kept, layout, warning -> {}));
+            dropped.removeAll(rowsOf(table));
+            if (!dropped.isEmpty()) {
+                warn(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size()
+                        + "): " + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX));
+            }
+        } catch (UsageError e) {
+            warn(table.source() + " replaces an earlier table that cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static Set<String> rowsOf(Table table) {
+        return table.rows().stream()
+                .map(row -> row.cells().stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(", ")))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * The value of the option, or else the kept one.
+     *
+     * @throws UsageError if the parser finds no number in the kept one
+     */
+    <T> Optional<T> value(String option, Optional<T> named, Function<String, T> parser) {
+        Optional<String> kept = omitted(option, named);
+        kept.ifPresent(text -> tellOfUse(option, text));
+        try {
+            return named.or(() -> kept.map(parser));
+        } catch (NumberFormatException e) {
+            throw new UsageError(fileOf(option) + " has no number: delete it, or give --" + option, e);
+        }
+    }
+
+    /** Whether the option is given, or kept. */
+    boolean flag(String option, boolean named) {
+        return value(option, Optional.of(true).filter(any -> named), Boolean::valueOf)
+                .orElse(false);
+    }
+
+    /** Keeps the option's value if it is given. Otherwise returns the value kept from an earlier run. */
+    Optional<String> omitted(String option, Optional<?> named) {
+        named.ifPresent(value -> put(option, value));
+        return named.isPresent() ? Optional.empty() : text(option);
+    }
+
+    /** The value that the folder had before this run. */
+    Optional<String> text(String option) {
+        return keptFile(option + ".txt")
+                .map(file -> TextFile.read(file).strip())
+                .or(() -> Optional.ofNullable(inherited.get(option + ".txt")));
+    }
+
+    void put(String option, Object value) {
+        given.put(option + ".txt", line(value));
+    }
+
+    private static byte[] line(Object value) {
+        return (value + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The seed of this run. Of a hidden seed, only the fingerprint is kept. */
+    Seed seed(Options.AnySeed option) {
+        Seed seed = option.seed();
+        Optional<Seed> named = Optional.of(seed).filter(any -> option.isGiven());
+        if (omitted("seed", named).filter(kept -> kept.startsWith("hidden")).isPresent()) {
+            warn("an earlier run had --hidden-seed and this one has not, so the marks may differ."
+                    + " Give it again, or add --forget hidden-seed");
+            return seed;
+        }
+        return value("seed", named, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
+    }
+
+    Path fileOf(String option) {
+        return folder.resolve(option + ".txt");
+    }
+
+    private void tellOfUse(String option, String value) {
+        String notice = "using --" + option + " (" + value + ") of an earlier run. To drop it, add --forget " + option;
+        if (option.equals("show-hidden")) {
+            lastWarning = Optional.of(notice + ". With it, learners' reports show the hidden checks");
+            lastWarning.ifPresent(this::tell);
+        } else if (option.equals("hint")) {
+            warn(notice);
+        } else {
+            tell(notice);
+        }
+    }
+
+    /** Saves the options of this run. Call it when all of them are checked. */
+    void save() {
+        if (!unknownNames.fitted().isEmpty()) {
+            put(FITTED, String.join("\n", unknownNames.fitted()));
+        }
+        inherited.forEach((name, value) -> given.putIfAbsent(name, line(value)));
+        given.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
+        replaced.stream()
+                .filter(name -> !given.containsKey(name))
+                .forEach(name -> new OutputFolder(folder).delete(name));
+    }
+}

@@ -1,0 +1,171 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.SolutionMarkers;
+import gossipkit.grading.core.submission.SourceOutline;
+import gossipkit.grading.instructor.cohort.Fingerprinting;
+import gossipkit.grading.instructor.cohort.Prints;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The part of {@link LeakSearch} that finds copies of the reference, of hidden tests and of private classes. */
+final class PrivateCodeSearch {
+
+    /** A shorter method body may match by chance, unless it has a distinctive literal. */
+    private static final int TOKENS_MIN = 16;
+
+    /** From this length on, a body is recognised even if the fields and methods that it uses have other names. */
+    private static final int LONG_TOKENS_MIN = 30;
+
+    /** Edited copies are recognised only for methods with this many fingerprints, about ten lines. */
+    private static final int PRINTS_MIN = 14;
+
+    private static final int PERCENT_MIN = 80;
+    private static final Pattern TELLING_LITERAL = Pattern.compile("(?!10*\\D?$)\\d{2,}.*|\".{8,}\"");
+
+    private final Map<CodePassage, String> anywhere = new LinkedHashMap<>();
+    private final Map<CodePassage, String> inPages = new LinkedHashMap<>();
+    private final Map<Prints, String> edited = new LinkedHashMap<>();
+    private final List<CodePassage.Reading> published = new ArrayList<>();
+    private final List<CodePassage.Reading> visibleTests = new ArrayList<>();
+    private final List<JavaDeclaration> starter = new ArrayList<>();
+    private final Fingerprinting fingerprinting;
+
+    PrivateCodeSearch(List<ImportedLabFile> files) {
+        List<String> given = new ArrayList<>();
+        for (ImportedLabFile file : files) {
+            if (file.isPublished()) {
+                published.addAll(CodePassage.readings(file.visible()));
+                given.add(file.visible());
+            }
+            if (file.isJava() && file.place() == ImportedLabFile.Place.STARTER) {
+                starter.addAll(JavaDeclaration.in(file.text()));
+            } else if (file.isJava() && file.role() == FileRole.TESTS) {
+                visibleTests.add(CodePassage.read(file.visible()));
+            }
+        }
+        List<ImportedLabFile> secret = files.stream()
+                .filter(file -> file.isJava() && file.hasPrivatePart())
+                .toList();
+        secret.forEach(file -> given.addAll(scaffoldingOf(file)));
+        fingerprinting = new Fingerprinting(given);
+        secret.forEach(this::add);
+    }
+
+    /** The starter's own versions of the classes of that file. */
+    private List<String> scaffoldingOf(ImportedLabFile file) {
+        List<String> types = SourceOutline.of(file.text()).types();
+        return starter.stream()
+                .filter(type -> type.isTopLevel() && types.contains(type.name()))
+                .map(JavaDeclaration::text)
+                .toList();
+    }
+
+    private void add(ImportedLabFile file) {
+        List<JavaDeclaration> parts = JavaDeclaration.in(file.text());
+        List<CodePassage.Reading> known = new ArrayList<>(published);
+        known.add(CodePassage.read(file.visible()));
+        boolean isOfTests = file.role() != FileRole.LEARNER
+                && parts.stream().anyMatch(part -> !part.tests().isEmpty());
+        if (isOfTests) {
+            parts.stream()
+                    .filter(part -> part.isTopLevel() && !part.tests().isEmpty() && file.role() == FileRole.PRIVATE)
+                    .forEach(type -> add(
+                            anywhere,
+                            new CodePassage(type.body(), Set.of()),
+                            "the hidden tests " + type.name(),
+                            known));
+            // Hidden tests often repeat visible ones, and their helpers.
+            known.addAll(visibleTests);
+        }
+        scaffoldingOf(file).forEach(type -> known.add(CodePassage.read(type)));
+        Set<String> names =
+                parts.stream().flatMap(part -> part.names().stream()).collect(Collectors.toSet());
+        for (JavaDeclaration method :
+                parts.stream().filter(JavaDeclaration::isMethod).toList()) {
+            String name = method.owner() + "." + method.name();
+            if (isOfTests && !method.tests().isEmpty()) {
+                addTest(method, "the hidden test " + name, known);
+            } else if (method.hasLogic()) {
+                addLogic(
+                        method,
+                        names,
+                        (file.role() == FileRole.LEARNER ? "the reference's " : "the private ") + name,
+                        known);
+                Prints prints = fingerprinting.of(List.of(method.body()));
+                if (!isOfTests && file.visible().isEmpty() && prints.count() >= PRINTS_MIN) {
+                    edited.put(prints, "code that is nearly the same as " + name);
+                }
+            }
+        }
+        for (SolutionMarkers.Region region : SolutionMarkers.in(file.path(), file.text())) {
+            CodePassage marked = new CodePassage(file.text().substring(region.start(), region.end()), Set.of());
+            if (marked.tokens().size() >= TOKENS_MIN) {
+                add(inPages, marked, "code that is marked in " + file.name(), known);
+            }
+        }
+    }
+
+    private void add(
+            Map<CodePassage, String> sought, CodePassage passage, String what, List<CodePassage.Reading> known) {
+        if (passage.lineIn(known).isEmpty()) {
+            sought.putIfAbsent(passage, "a copy of " + what);
+        }
+    }
+
+    private void addTest(JavaDeclaration test, String what, List<CodePassage.Reading> known) {
+        Set<String> variables = new HashSet<>(test.names());
+        // A test may be named like the method that it calls.
+        variables.remove(test.name());
+        CodePassage body = new CodePassage(test.body(), variables);
+        add(anywhere, isTelling(body) ? body : new CodePassage(test.text(), Set.of()), what, known);
+    }
+
+    private void addLogic(
+            JavaDeclaration method, Set<String> namesOfFile, String what, List<CodePassage.Reading> known) {
+        CodePassage body = new CodePassage(method.body(), method.names());
+        if (body.tokens().size() >= LONG_TOKENS_MIN) {
+            add(anywhere, new CodePassage(body.tokens(), namesOfFile), what, known);
+        } else if (isTelling(body)) {
+            add(anywhere, body, what, known);
+        } else {
+            String fromName = method.text().substring(Math.max(0, method.text().indexOf(method.name() + "(")));
+            add(inPages, new CodePassage(fromName, Set.of()), what, known);
+        }
+    }
+
+    private static boolean isTelling(CodePassage body) {
+        return body.tokens().size() >= TOKENS_MIN
+                || body.tokens().stream().anyMatch(TELLING_LITERAL.asMatchPredicate());
+    }
+
+    Optional<Leak> in(String path, String text) {
+        List<CodePassage.Reading> readings = CodePassage.readings(text);
+        return copy(anywhere, readings).or(() -> path.endsWith(".java") ? editedCopy(text) : copy(inPages, readings));
+    }
+
+    private static Optional<Leak> copy(Map<CodePassage, String> sought, List<CodePassage.Reading> readings) {
+        return sought.entrySet().stream()
+                .flatMap(one -> one.getKey().lineIn(readings).map(line -> new Leak(line, one.getValue())).stream())
+                .findFirst();
+    }
+
+    private Optional<Leak> editedCopy(String text) {
+        for (JavaDeclaration part : edited.isEmpty() ? List.<JavaDeclaration>of() : JavaDeclaration.in(text)) {
+            Prints prints = fingerprinting.of(List.of(part.body()));
+            for (Map.Entry<Prints, String> one : edited.entrySet()) {
+                if (part.isMethod() && one.getKey().percentOfBoth(prints) >= PERCENT_MIN) {
+                    return Optional.of(Leak.at(text, part.start(), one.getValue()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,158 @@
+package gossipkit.grading.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.cluster.experiment.Claim;
+import gossipkit.grading.cluster.experiment.ClaimResult;
+import gossipkit.grading.cluster.experiment.Claims;
+import gossipkit.grading.cluster.experiment.ClaimsText;
+import gossipkit.grading.cluster.experiment.ComparedRow;
+import gossipkit.grading.cluster.experiment.ComparedText;
+import gossipkit.grading.cluster.experiment.Comparison;
+import gossipkit.grading.cluster.experiment.NumbersPage;
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.SimulationCsv;
+import gossipkit.grading.cluster.output.SimulationJson;
+import gossipkit.grading.cluster.output.SimulationText;
+import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.grading.cluster.simulation.ClusterRunner;
+import gossipkit.grading.cluster.simulation.MemberGuard;
+import gossipkit.grading.cluster.simulation.Recording;
+import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.compat.LegacyStrategy;
+import gossipkit.grading.compat.StrategyComparison;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/** Runs and prints the modes of {@code kit simulate}: one scenario, a comparison, or the claims about gossip. */
+final class SimulateModes {
+
+    private static final int SCHEMA = 1;
+    private static final int MILLIS_PER_SECOND = 1_000;
+    private static final int COMPARED_SEEDS = 20;
+
+    private final Terminal terminal;
+    private final SubjectChoice subject;
+    private final boolean json;
+    private final Optional<Integer> seeds;
+
+    SimulateModes(Terminal terminal, SubjectChoice subject, boolean json, Optional<Integer> seeds) {
+        this.terminal = terminal;
+        this.subject = subject;
+        this.json = json;
+        this.seeds = seeds;
+    }
+
+    /**
+     * @param other another lab whose members run in the same processes
+     * @param html the file for an animation of the run
+     */
+    ExitStatus runOnce(Scenario scenario, Optional<Lab> other, Optional<Path> html, boolean csv) throws Ungradable {
+        ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario, html));
+        terminal.print(
+                json
+                        ? SimulationJson.of(run, LegacyStrategy.jsonSettings(scenario))
+                        : csv ? SimulationCsv.of(run) : SimulationText.of(run, terminal.paint()));
+        html.ifPresent(file -> (json || csv ? terminal.err() : terminal.out()).println("\nwritten: " + file));
+        run.failureText().ifPresent(terminal::notice);
+        return run.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
+    }
+
+    private ClusterRun run(List<LoadedSubject> members, Scenario scenario, Optional<Path> html) {
+        MemberGuard guard = ClusterRunner.guard(scenario.settings().members());
+        ClusterRunner<?> runner = ClusterRunner.of(members, scenario, guard);
+        Optional<Recording<?>> recording = html.map(file -> runner.startRecording());
+        ClusterRun run;
+        try (ProgressLine progress = terminal.progress("virtual seconds")) {
+            int length = (int) scenario.length().toSeconds();
+            run = runner.run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
+        }
+        recording.ifPresent(recorded -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, recorded)));
+        return run;
+    }
+
+    /** @param other another lab whose members run in the same processes */
+    ExitStatus compare(Comparison comparison, Optional<Lab> other) throws Ungradable {
+        int count = seeds.orElse(COMPARED_SEEDS);
+        List<ComparedRow> rows = measured(
+                subject.starter(Labs.flagship()),
+                other,
+                (members, done) -> comparison.rows(members, count, done),
+                comparison.runs(count));
+        ObjectNode document = newDocument().put("key", comparison.key()).putPOJO("rows", rows);
+        terminal.print(json ? JsonText.of(document) : ComparedText.of(comparison.key(), rows));
+        return ExitStatus.OK;
+    }
+
+    /** @param said the settings for all strategies */
+    ExitStatus compareStrategies(List<Said> said) throws Ungradable {
+        StrategyComparison comparison = new StrategyComparison(said, seeds.orElse(COMPARED_SEEDS));
+        terminal.print(measured(
+                subject.starter(LegacyStrategy.SWIM.lab()),
+                Optional.of(LegacyStrategy.PUSH.lab()),
+                (members, done) -> comparison.run(members, json, done),
+                comparison.runs()));
+        return ExitStatus.OK;
+    }
+
+    /**
+     * Measures the claims about the lab of the subject, or all if none was chosen.
+     *
+     * @param write whether to write the results to their documentation page too
+     */
+    ExitStatus claims(Lab chosen, boolean write) throws Ungradable {
+        List<Lab> all = Claims.labs();
+        List<Lab> labs = subject.chosen().isPresent() ? List.of(chosen) : all;
+        if (labs.isEmpty() || !all.containsAll(labs)) {
+            throw new UsageError("--claims: there are none about the lab " + chosen + ", only about "
+                    + Claims.all().stream().map(Claim::lab).distinct().collect(Collectors.joining(", ")));
+        }
+        if (write && labs.size() < 2) {
+            throw new UsageError("--write: the page tells the claims about all labs, so name no SUBJECT");
+        }
+        if (write) {
+            subject.equipment().kit().requireCheckout("simulate --write");
+        }
+        int count = seeds.orElse(Claims.USUAL_SEEDS);
+        List<ClaimResult> results = measured(
+                subject.reference(labs.get(0)),
+                labs.stream().skip(1).findFirst(),
+                (members, done) -> Claims.measure(members, count, done),
+                count);
+        terminal.print(json ? JsonText.of(newDocument().putPOJO("claims", results)) : ClaimsText.of(results));
+        if (write) {
+            Path page = subject.equipment().kit().numbers();
+            OutputFolder.writeFile(page, NumbersPage.of(results));
+            (json ? terminal.err() : terminal.out()).println("\nwritten: " + page);
+        }
+        return ExitStatus.OK;
+    }
+
+    private static ObjectNode newDocument() {
+        return JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
+    }
+
+    /** @param measurement runs the subject's members, and tells how many of the total runs are done */
+    private <T> T measured(
+            Subject usual, Optional<Lab> other, BiFunction<List<LoadedSubject>, IntConsumer, T> measurement, int total)
+            throws Ungradable {
+        return subject.with(usual, other, members -> {
+            try (ProgressLine progress = terminal.progress("runs")) {
+                return measurement.apply(members, done -> progress.ended(done, total));
+            }
+        });
+    }
+}

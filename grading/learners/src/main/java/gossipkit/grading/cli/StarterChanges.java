@@ -1,0 +1,135 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.MisplacedCode;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.remote.host.StarterTodo;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells which labs the learner has begun, by comparing the sources with the starters. It compiles nothing.
+ *
+ * @param kit the learner's repository
+ */
+public record StarterChanges(KitFolder kit) {
+
+    /** Where a handout keeps the {@link #checksums} of its starters. */
+    public static final String FILE = "grading/starters.properties";
+
+    private static final String FIRST_STUB = code(List.of("Exception(\"" + StarterTodo.markOf("1") + ":"));
+
+    /**
+     * The content of {@link #FILE} for the sources as they are now.
+     *
+     * @param projects the sources of the starter of each lab that is handed out as a project
+     */
+    public String checksums(Collection<Lab> labs, Map<Lab, List<String>> projects) throws IOException {
+        StringBuilder text = new StringBuilder("# Checksums of the starters. They tell which labs you have begun.\n");
+        for (Lab lab : labs) {
+            List<String> sources = projects.containsKey(lab) ? projects.get(lab) : sources(lab);
+            text.append(lab.id()).append('=').append(checksum(sources)).append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Only a handout has checksums. Elsewhere, a lab is begun when no stub of its first task is left. */
+    public boolean isBegun(Lab lab) {
+        if (lab.isTestsOnly()) {
+            // Callers grade the code of each begun lab, and this one has none.
+            return false;
+        } else if (new MisplacedCode(kit, lab).exists()) {
+            return true;
+        }
+        try {
+            List<String> sources = sources(lab);
+            return handedOut(lab)
+                    .map(starter -> !starter.equals(checksum(sources)))
+                    .orElseGet(() -> !code(sources).contains(FIRST_STUB));
+        } catch (IOException unreadable) {
+            // Grading that lab names the cause.
+            return false;
+        }
+    }
+
+    /** The line that leads from the report of an untouched starter to the lab's guide, or else to its instructions. */
+    String pointer(GradeReport report) {
+        return Stream.of("GUIDE.md", "README.md")
+                .map(page -> "exercise/" + report.lab() + "/" + page)
+                .filter(page -> Files.exists(kit.root().resolve(page)))
+                .findFirst()
+                .filter(page -> report.score().tenths() == 0 && !isBegun(report.lab()))
+                .map(page -> "\n  New to this lab? Start with " + page + "\n")
+                .orElse("");
+    }
+
+    /** The checksum of the lab's starter. An earlier release's checksum is converted, if the starter is unchanged. */
+    public Optional<String> handedOut(Lab lab) throws IOException {
+        Path file = kit.root().resolve(FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        Properties checksums = Resource.properties(TextFile.contentOf(file));
+        List<String> sources = Files.isDirectory(kit.exercise(lab)) ? sources(lab) : List.of();
+        return Optional.ofNullable(checksums.getProperty(lab.id()))
+                .map(kept -> kept.equals(checksumWithComments(lab, sources)) ? checksum(sources) : kept);
+    }
+
+    /** Joins the sources without white space, which git and editors change on their own. */
+    private static String code(List<String> sources) {
+        return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
+    }
+
+    private List<String> sources(Lab lab) throws IOException {
+        Optional<ProjectPlace> project = kit.project(lab);
+        List<Path> files = project.isEmpty()
+                ? PathOrder.list(kit.exercise(lab), StarterChanges::isSource)
+                : CourseFolder.files(kit.exercise(lab)).stream()
+                        .filter(file ->
+                                isSource(file) && !project.get().given().contains(PathOrder.nameIn(kit.root(), file)))
+                        .toList();
+        List<String> sources = new ArrayList<>();
+        for (Path file : files) {
+            sources.add(TextFile.contentOf(file));
+        }
+        return sources;
+    }
+
+    private static boolean isSource(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);
+    }
+
+    private static String checksum(List<String> sources) {
+        List<String> withoutComments = sources.stream()
+                .map(text -> String.join("", JavaLexer.tokens(text)))
+                .toList();
+        return new Sha256().add(code(withoutComments)).hex();
+    }
+
+    /** The checksum in handouts up to release 1.4.0. Outside projects, it took each byte of UTF-8 for a character. */
+    private String checksumWithComments(Lab lab, List<String> sources) {
+        byte[] bytes = String.join("", sources).replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
+        return new Sha256()
+                .add(kit.project(lab).isPresent() ? code(sources) : new String(bytes, StandardCharsets.ISO_8859_1))
+                .hex();
+    }
+}

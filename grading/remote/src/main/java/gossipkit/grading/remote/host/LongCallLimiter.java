@@ -1,0 +1,119 @@
+package gossipkit.grading.remote.host;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Stops a long call in an imported lab before its process is killed, which would lose the other rows of its test. Many
+ * tests may reach one endless loop, so a loop that has stopped two calls of a task cuts later calls short, except in a
+ * test with a timeout. A turn is the run of one test or row.
+ */
+public final class LongCallLimiter {
+
+    /** A prime, so that the periodic checks hit every site of a loop. */
+    private static final int STEPS_BETWEEN_LOOKS = 1_021;
+
+    private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
+    private static final int SHORT_CALL_DIVISOR = 16;
+
+    private final Map<Loop, Long> allowances = new ConcurrentHashMap<>();
+    private final Set<Loop> endless = ConcurrentHashMap.newKeySet();
+    private Loop revisited;
+    private String task;
+    private boolean timed;
+    private boolean traced;
+    private long stepsOfFreeHeap;
+    private long heapBytesMin;
+    private long looks;
+    private volatile boolean ranAtHalfTime;
+    private volatile boolean timeIsUp;
+    private volatile boolean wasPaused;
+
+    /** A {@link StepSite} at which a call was stopped. It applies only to calls with the same task and budget. */
+    private record Loop(String task, long budget, int site) {}
+
+    /** Starts a turn. Heap growth stops none of its calls before they have taken {@code steps} steps. */
+    public void beginTurn(String ofTask, long steps, boolean isTimed, boolean isTraced) {
+        task = ofTask;
+        timed = isTimed;
+        traced = isTraced;
+        stepsOfFreeHeap = steps;
+        timeIsUp = false;
+        wasPaused = false;
+    }
+
+    /** Called when half of the turn's CPU time is used up. A call that begins later is not blamed for the rest. */
+    public void halfTime() {
+        ranAtHalfTime = true;
+    }
+
+    /** Called when the turn's CPU time is used up. */
+    public void timeUp() {
+        wasPaused |= PausableSteps.isPaused();
+        timeIsUp = true;
+        PausableSteps.setPaused(false);
+    }
+
+    void beginCall() {
+        revisited = null;
+        heapBytesMin = Long.MAX_VALUE;
+        looks = 0;
+        ranAtHalfTime = false;
+    }
+
+    /** How many steps may pass before {@link #whyStopped} is asked again. */
+    int unwatchedSteps() {
+        return STEPS_BETWEEN_LOOKS - 1;
+    }
+
+    Optional<EndlessCall> whyStopped(int site, long taken, long budget) {
+        Loop loop = new Loop(task, budget, site);
+        int line = StepSite.lineOf(site);
+        if (taken > budget || taken > stepsOfFreeHeap && fillsHeap()) {
+            remember(loop, Math.max(stepsOfFreeHeap, taken / SHORT_CALL_DIVISOR));
+        } else if (timeIsUp && ranAtHalfTime) {
+            remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
+        } else if (!timeIsUp) {
+            // A traced run may be in a new process, and must not wait for a long timeout again.
+            boolean isLong = taken > allowances.getOrDefault(loop, budget)
+                    || traced && taken > Limits.STEPS_OF_LONG_CALL && budget > Limits.STEPS_OF_SLOW_CALL;
+            return isLong ? revisit(loop, line) : Optional.empty();
+        }
+        return Optional.of(EndlessCall.tooLongAt(line));
+    }
+
+    private Optional<EndlessCall> revisit(Loop loop, int line) {
+        revisited = loop;
+        if (traced) {
+            // A traced run earns no points. It only has to end with the same message as the run that it repeats.
+            return Optional.of(EndlessCall.tooLongAt(line));
+        }
+        return endless.contains(loop) ? Optional.of(EndlessCall.cutShortAt(line)) : Optional.empty();
+    }
+
+    private void remember(Loop loop, long allowance) {
+        allowances.putIfAbsent(loop, allowance);
+        if (revisited != null && !timed) {
+            endless.add(revisited);
+        }
+    }
+
+    /** A growing buffer that has a quarter of the heap may not survive its next doubling. */
+    private boolean fillsHeap() {
+        if (looks++ % LOOKS_BETWEEN_HEAP_READINGS != 0 || !hasHeapGrown()) {
+            return false;
+        }
+        System.gc();
+        return hasHeapGrown();
+    }
+
+    private boolean hasHeapGrown() {
+        Runtime jvm = Runtime.getRuntime();
+        long used = jvm.totalMemory() - jvm.freeMemory();
+        long quarter = jvm.maxMemory() / 4;
+        heapBytesMin = Math.min(heapBytesMin, used);
+        return used > quarter && used - heapBytesMin > quarter / 2;
+    }
+}
