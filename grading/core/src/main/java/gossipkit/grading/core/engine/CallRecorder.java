@@ -21,10 +21,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Numbers the calls of a replayed run, and notes their timers and their places in its story. */
+/** Records the calls of a replayed run for a report: each call's number, timers and position in the diagram. */
 final class CallRecorder {
 
-    /** No story reaches further back. */
+    /** A trace keeps only this many events, so a diagram cannot show older calls. */
     private static final int CALLS_MAX = Trace.DEFAULT_CAPACITY;
 
     /** A flood of timers must not fill the grader's memory. */
@@ -34,7 +34,7 @@ final class CallRecorder {
     private final Map<Object, Integer> numbers = new IdentityHashMap<>();
     private int ordinal;
 
-    /** @param traced how many events the trace had, if the run has one */
+    /** A call that has ended; {@code traced} is the number of trace events at that time, or 0 without a trace. */
     private record Taken(
             Object run,
             int number,
@@ -56,7 +56,7 @@ final class CallRecorder {
         ordinal++;
     }
 
-    /** A call has ended in that run. A check may play several runs, and then show an earlier one. */
+    /** Records a call that has ended. A check may play several runs, and then show an earlier one. */
     void add(
             Run run,
             MemberProbe member,
@@ -104,7 +104,7 @@ final class CallRecorder {
                 .toList();
     }
 
-    /** The calls of that run, which is over. */
+    /** The calls of a finished run. */
     List<RecordedCall> of(Run run) {
         Function<Taken, Moment> moments = run instanceof TracedRun traced
                 ? momentsIn(traced)
@@ -128,7 +128,7 @@ final class CallRecorder {
         return calls;
     }
 
-    /** Each bookmark of a trace reads the whole trace. This reads it once for all calls. */
+    /** Finds each call's position in one pass over the trace. {@link Run#bookmark} would need a pass per call. */
     private static Function<Taken, Moment> momentsIn(TracedRun run) {
         // A lab may name messages in the order in which it is asked about them, so the story goes first.
         run.story();

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps the calls on some members of each check, for an {@link OtherOrderRun}. Which ones depends on the check alone,
- * so they are the same at home and in a batch. Hidden checks are left out: learners do not have them.
+ * Records the calls on every eighth member that a check creates, so that {@link OtherOrderRun} can repeat them. The
+ * sample is the same locally and in a batch. Hidden checks are left out, since learners do not have them.
  */
 public final class CallSample {
 
@@ -28,7 +28,7 @@ public final class CallSample {
         this.wanted = wanted;
     }
 
-    /** A try of that check begins, whose members may be kept if it counts. */
+    /** Begins a try of a check. {@code counts} is false for a try that only shrinks a failure: it is not sampled. */
     public void beginTry(CheckInfo next, boolean counts) {
         if (next != check) {
             check = next;
@@ -38,12 +38,11 @@ public final class CallSample {
         open = wanted && counts && !next.hidden() && !next.isGuarantee();
     }
 
-    /** That try is over. */
     public void endTry() {
         open = false;
     }
 
-    /** Makes a member, as {@link Instances#make} does. */
+    /** Creates a member as {@link Instances#make} does, and records its calls if it belongs to the sample. */
     InvocationHandler make(Part part, Instances instances, Object... arguments) throws Throwable {
         if (!open || made++ % EVERY != 0 || callsLeft.get() <= 0) {
             return instances.make(arguments);

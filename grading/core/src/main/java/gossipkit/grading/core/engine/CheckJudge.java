@@ -63,7 +63,7 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
         CheckResult again = first.isEndless() && !check.isPlain()
                 ? GuardedObject.repeatEndless(first.failure(), () -> replay.again(subject, token))
                 : replay.again(subject, token);
-        // The repetition may find the task's budget spent, which must cost no further points.
+        // The replay may find the task's budget spent, which must cost no further points.
         if (again.outcome() == Outcome.NOT_RUN
                 || again.outcome() == Outcome.TIMED_OUT && first.outcome() != Outcome.TIMED_OUT) {
             return asFirstSeen.withToken(token);
@@ -77,10 +77,10 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
     }
 
     /**
-     * A check that throws on a subject blames it only if the reference passes that check. A handout has no reference,
-     * and relies on the teacher's kit.
+     * An exception in a check counts against the subject only if the reference passes the check. A handout has no
+     * reference, so it skips this comparison.
      *
-     * @throws GraderFault if the reference does not pass it
+     * @throws GraderFault if the reference does not pass the check
      */
     private void requireReferencePasses(CheckInfo check, long seed, LoadedSubject blamed) {
         Subjects subjects = new Subjects();

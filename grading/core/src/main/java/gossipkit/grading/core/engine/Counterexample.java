@@ -13,7 +13,7 @@ import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.state.Chain;
 import net.jqwik.api.stateful.ActionSequence;
 
-/** The arguments of one try of a property, by name. Make it before the try, since a check may change its arguments. */
+/** Formats the arguments of a try for its failure message. Create it before the try, which may change them. */
 final class Counterexample {
 
     private static final int VALUE_CHARS_MAX = 100;
@@ -23,7 +23,7 @@ final class Counterexample {
     private final List<Object> sample;
     private final List<String> before;
 
-    /** A hidden check shows nothing, and the diagram shows a history. */
+    /** Omits the arguments of a hidden check, and those with a history, which the report's diagram shows. */
     Counterexample(CheckInfo check, List<Object> sample) {
         this.parameters = check.method().getParameters();
         this.sample = check.hidden() || sample.stream().anyMatch(Minimiser::isHistory) ? List.of() : sample;
@@ -63,7 +63,7 @@ final class Counterexample {
         try {
             return Harmless.line(TestFailure.text(Legible.line(Legible.value(value)), ""), VALUE_CHARS_MAX);
         } catch (RuntimeException unprintable) {
-            // A faulty toString of the author's must not change the outcome of the check.
+            // A bug in the check author's toString must not change the outcome of the check.
             return "(its toString threw " + unprintable.getClass().getSimpleName() + ")";
         }
     }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.opentest4j.AssertionFailedError;
 
-/** Reads the message of a failed assertion as what a rule expects and what the check found. */
+/** Parses the message of a failed AssertJ or JUnit assertion into the "expected" and "found" of a report. */
 final class FailedAssertion {
 
     /** AssertJ puts the text of {@code as(...)} first, in brackets. */
@@ -65,9 +65,9 @@ final class FailedAssertion {
         return message;
     }
 
-    /** A message in any other form stays whole, and the name of the check says what was expected. */
+    /** Parses a message. An unknown form is kept whole, and the check's name then says what was expected. */
     static RuleBroken of(String clause, String method, String message) {
-        // A soft assertion ends with its place.
+        // The message of a soft assertion ends with its source location.
         String text = message.replace("\r\n", "\n").replaceFirst("\nat \\S+\\)$", "");
         Matcher ofElement = OF_ALL_ELEMENTS.matcher(text);
         if (ofElement.find()) {

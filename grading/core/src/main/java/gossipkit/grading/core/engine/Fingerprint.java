@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers "have the checks changed?". Each hash covers the {@link SourceHashes code that grades}, what a course adds to
- * it, and as much of the labs' cards as its users depend on. Comments and layout change none.
+ * Computes hashes that show whether the checks have changed. Each covers the {@link SourceHashes grading code}, a
+ * course's additions, and the relevant values of lab.yaml. Comments and layout do not affect a hash.
  */
 public final class Fingerprint {
 
@@ -28,12 +28,12 @@ public final class Fingerprint {
 
     private static final int DIGITS = 12;
 
-    /** The values of a card that are only read by people, or that the hash of the sources covers. */
+    /** The values of lab.yaml that only people read, or that the hash of the sources covers. */
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
             + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category|dependsOn)\\b"
             + "|/exercise/imported/(files|hidden|resources|workingDirectory)\\b"
             + "|/classicMistakes/[^/=]+/name=");
-    /** The values of a card that a batch applies anew to the results that it has kept. */
+    /** The values of lab.yaml that a batch reapplies to cached grades, so that a change needs no regrade. */
     static final Pattern MARKING =
             Pattern.compile("/(title|place|hours|passMark|needs)\\b|/(exercise|bonus)/items/[^/=]+/(points=|weights/)");
 
@@ -52,7 +52,7 @@ public final class Fingerprint {
         return hash.hex().substring(0, DIGITS);
     }
 
-    /** What a course can change of a grade. Its name, its deadlines and its hints change none. */
+    /** The course settings that affect a grade. The course's name, deadlines and hints do not. */
     private static String marking(Lab lab) {
         return lab.items().stream()
                 .map(item -> item.id() + "=" + item.points())
@@ -63,7 +63,7 @@ public final class Fingerprint {
     }
 
     /**
-     * A hash of what decides which of a lab's checks a class fails, without the grader. A handout has none.
+     * A hash of what decides which checks a subject fails, excluding the grader. Not available in a handout.
      *
      * @param withCourse whether the checks that a course adds to the lab count, hidden or visible
      */
@@ -77,7 +77,7 @@ public final class Fingerprint {
                 .hex();
     }
 
-    /** A hash of the suites of all labs. A batch and the workers of its queue must have the same. */
+    /** A hash of the suites of all labs. A batch and the workers of its queue must agree on this hash. */
     public static String ofSuite() {
         Sha256 hash = new Sha256();
         Labs.names().forEach(lab -> hash.addPart(ofSuite(lab, true)));
@@ -85,8 +85,8 @@ public final class Fingerprint {
     }
 
     /**
-     * A hash of all that a cached grade of that lab depends on. That includes the kit's version and the texts of rules and
-     * hints, which its report holds, but not the points.
+     * A hash of everything that a cached grade of the lab depends on. It covers the kit's version and the texts of
+     * rules and hints, which the report contains, but not the points.
      *
      * @param withCourse whether the hidden checks of a course count
      */

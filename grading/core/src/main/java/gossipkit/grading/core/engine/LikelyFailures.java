@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tries the runs that are most likely to fail, before a grade starts: earlier failures, and then the task's essential
- * checks and those with one run. They run on a copy of the subject, which has its own classes, process and budget, so
- * the grade is the same with and without them. Hidden checks take no part.
+ * Gives early feedback by trying the runs that are most likely to fail before a grade starts: earlier failures, then
+ * the task's essential checks and those without parameters. They run on a copy of the subject with its own classes,
+ * process and budget, so they cannot affect the grade. Hidden checks are left out.
  */
 public final class LikelyFailures {
 
@@ -35,7 +35,7 @@ public final class LikelyFailures {
     private final long seed;
     private final Set<Attempt> untried = new LinkedHashSet<>();
 
-    /** One run of a check, or else all the runs that it generates. */
+    /** One run of a check, or all its generated runs if {@code run} is empty. */
     private record Attempt(CheckInfo check, Optional<Token> run) {}
 
     /**
@@ -83,7 +83,7 @@ public final class LikelyFailures {
         }
     }
 
-    /** Whether a result is a visible failure. A TODO counts only if one task is graded, and cannot do without it. */
+    /** Whether a result is a visible failure. A TODO counts only if a single task is graded and needs that code. */
     public boolean isWorthShowing(CheckResult result) {
         if (result.passed()
                 || result.outcome() == Outcome.NOT_RUN
@@ -120,7 +120,7 @@ public final class LikelyFailures {
                 .get(0);
     }
 
-    /** The grade of a task starts with its ordinary tests anyway, and tells {@link Progress#tested} of each. */
+    /** Excludes hidden checks. For a single task, also excludes its ordinary tests, which its grade runs first. */
     private boolean takesPart(CheckInfo check) {
         return !check.hidden()
                 && task.map(only -> only.equals(check.item()) && !check.isPlain())

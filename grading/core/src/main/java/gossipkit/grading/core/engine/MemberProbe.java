@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Reads what an object of the subject holds, through the queries that the lab's card names. */
+/** Reads a member's state for a report, by calling the read-only methods (queries) that lab.yaml names. */
 final class MemberProbe {
 
     private static final int CHARS_MAX = 200;
@@ -36,7 +36,7 @@ final class MemberProbe {
     /** Bounds the time and the memory that the answers of one object cost. */
     private static final int CHARS_IN_ALL_MAX = 5_000_000;
 
-    /** The JDK looks them up anew each time, and a long run has many thousands of rows. */
+    /** Caches record components, since the JDK looks them up on each call and a long run has thousands of rows. */
     private static final ClassValue<RecordComponent[]> FIELDS = new ClassValue<>() {
         @Override
         protected RecordComponent[] computeValue(Class<?> type) {
@@ -64,7 +64,7 @@ final class MemberProbe {
                 all.stream().filter(this::isTable).findFirst().map(List::of).orElse(all));
     }
 
-    /** Tells it from the other objects of its run. */
+    /** Identifies the member within its run. */
     int id() {
         return id;
     }
@@ -77,12 +77,12 @@ final class MemberProbe {
         return part.view().equals(Optional.of(method.getName()));
     }
 
-    /** A view that lists all entries makes the other queries redundant. */
+    /** Whether the method is the lab's main query (its view) and lists all entries, so no other query is needed. */
     private boolean isTable(Method method) {
         return isView(method) && (method.getReturnType() == Map.class || method.getReturnType() == List.class);
     }
 
-    /** A text for each thing that it holds, by the thing's name; empty if that cannot be told. */
+    /** The member's entries as texts, by name; empty if the state cannot be read. */
     Optional<Map<String, String>> read() {
         if (queries.isEmpty() || chars > CHARS_IN_ALL_MAX) {
             return Optional.empty();
@@ -143,7 +143,7 @@ final class MemberProbe {
     private static Map<String, String> fields(Object value) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (RecordComponent field : FIELDS.get(value.getClass())) {
-            // The diagram tells when. A time stamp would make equal beliefs of two members look different.
+            // Omits timestamps, which would make equal states of two members look different.
             if (field.getType() != Instant.class || fields.isEmpty()) {
                 fields.put(field.getName(), text(ReflectionSupport.invokeMethod(field.getAccessor(), value)));
             }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds answers that depend on an order or a hash code that the JVM chooses. After the checks, it repeats a sample of
- * their calls on {@link Twins}. A difference fails the one check that the lab's card names under {@code determinism}.
+ * Finds results that depend on an iteration order or a hash code that the JVM chooses. After the checks, it repeats a
+ * sample of their calls with {@link Twins}. A difference fails the check that lab.yaml names under {@code determinism}.
  */
 public final class OtherOrderRun {
 
@@ -20,7 +20,7 @@ public final class OtherOrderRun {
     private final KillSwitch killSwitch;
     private final Optional<Part> part;
 
-    /** Prepares it for a run of those checks. It does nothing unless the named check is among them. */
+    /** The new object does nothing unless the determinism check is among {@code checks}. */
     public OtherOrderRun(LoadedSubject subject, List<CheckInfo> checks, KillSwitch killSwitch) {
         this.subject = subject;
         this.killSwitch = killSwitch;
@@ -30,12 +30,11 @@ public final class OtherOrderRun {
                 .findFirst();
     }
 
-    /** Makes the place where the calls of the checks are to be kept. */
     public CallSample newSample() {
         return new CallSample(part.isPresent());
     }
 
-    /** Returns the results, in which the named check has failed if a difference is found. */
+    /** Returns the results, with the determinism check marked as failed if a difference is found. */
     public List<CheckResult> judge(List<CheckResult> results, CallSample sample) {
         return results.stream().map(result -> judge(result, sample)).toList();
     }
@@ -47,7 +46,7 @@ public final class OtherOrderRun {
                 .orElse(result);
     }
 
-    /** Whether that is a check of determinism, which {@code lab.yaml} names for its lab or for the bonus. */
+    /** Whether {@code lab.yaml} names the check under {@code determinism}, for the lab or for its bonus. */
     public static boolean isNamed(CheckInfo check) {
         return check.lab().parts().stream().anyMatch(part -> isNamed(check, part));
     }
@@ -64,7 +63,7 @@ public final class OtherOrderRun {
             return Optional.empty();
         }
         String rule = one.determinism().orElseThrow().rule();
-        // The members have printed the same before.
+        // Suppresses the repeated calls' duplicate output.
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
             for (RecordedMember member : sample.members()) {

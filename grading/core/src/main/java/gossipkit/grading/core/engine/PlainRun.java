@@ -28,7 +28,10 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** One run of an ordinary test by its own engine, JUnit Jupiter or jqwik: with its fixtures, and all its arguments. */
+/**
+ * Runs one ordinary test through its own engine, JUnit Jupiter or jqwik, with its fixtures and all its arguments, and
+ * diagnoses its failure. A "try" is one execution of a property with one set of arguments (a sample).
+ */
 public final class PlainRun implements TestExecutionListener {
 
     private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
@@ -49,7 +52,7 @@ public final class PlainRun implements TestExecutionListener {
     private int triesSinceFailure;
     private long callsAtFailure;
     private Optional<String> onlySample = Optional.empty();
-    /** Whether a limit or an error has ended a try. No hook can excuse that. */
+    /** Whether a limit or an error has ended a try. A jqwik hook cannot turn such a failure into a success. */
     private boolean stopped;
 
     private boolean keepsObjects;
@@ -61,7 +64,7 @@ public final class PlainRun implements TestExecutionListener {
 
     /**
      * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
-     * @param recorder null if nobody wants to know of the calls
+     * @param recorder null if the calls need not be recorded
      */
     PlainRun(CheckInfo check, int shrinkTriesMax, RunRecorder recorder) {
         this.check = check;
@@ -79,11 +82,7 @@ public final class PlainRun implements TestExecutionListener {
         return Optional.ofNullable(current);
     }
 
-    /**
-     * Runs the test.
-     *
-     * @return why it did not pass; empty if it did
-     */
+    /** Runs the test, and returns why it did not pass; empty if it passed. */
     Optional<Diagnosis> on(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
         return RunKind.of(check.lab()).run(this, subject, seed, killSwitch);
     }
@@ -146,7 +145,7 @@ public final class PlainRun implements TestExecutionListener {
         SourceOfRandomness.create(Long.toString(Subject.seedFor(check.id())));
         Thread worker = Thread.currentThread();
         ClassLoader before = worker.getContextClassLoader();
-        // The engines look for classes, and for their own parts, by it.
+        // The engines load test classes and their own services through the context class loader.
         worker.setContextClassLoader(loader);
         try {
             check.testName().execute(this);
@@ -166,7 +165,7 @@ public final class PlainRun implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (onlySample.isPresent() && held) {
-            // What judges all tries together, such as a coverage check, does not apply to a single one.
+            // A condition on all tries together, such as a coverage check, does not apply to a single try.
             return;
         }
         boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
@@ -189,13 +188,13 @@ public final class PlainRun implements TestExecutionListener {
         return check.isOfJqwik() && shown.isPresent() && GuardedObject.calls() == callsBeforeTry ? OUTSIDE_TRIES : "";
     }
 
-    /** A property is about to run. It keeps a seed that it names. */
+    /** Sets the seed and the shrinking of a property that is about to run. A seed that it declares is kept. */
     void prepare(PropertyAttributes attributes) {
         boolean shrinks = shrinkTriesMax > 0 && onlySample.isEmpty();
         SeedHook.prepare(attributes, Subject.seedFor(check.id()), shrinks);
     }
 
-    /** One try of a property, or none any more once the tries for shrinking are used up. */
+    /** Runs one try of a property. Skips the try if the limits on shrinking are reached. */
     TryExecutionResult tryOnce(Method property, TryExecutor executor, List<Object> sample) {
         if (failure == null ? onlySample.isPresent() && held : !mayShrinkOnceMore()) {
             return TryExecutionResult.satisfied();
@@ -231,7 +230,7 @@ public final class PlainRun implements TestExecutionListener {
         return stopped ? DiagnosedTry.falsified(failure) : result;
     }
 
-    /** A failure is placed in the check's own code, and not in the harness below it. */
+    /** Whether the class is in the check's package. A failure is located there, and not in the shared harness. */
     private boolean isBesideCheck(String className) {
         return ClassFiles.packageName(className).equals(check.type().getPackageName());
     }
@@ -243,7 +242,7 @@ public final class PlainRun implements TestExecutionListener {
     }
 
     /**
-     * A try, a test or the code around it has ended.
+     * Diagnoses and records the end of a try, a test or a fixture.
      *
      * @param thrown null if it has not failed
      */
@@ -273,8 +272,8 @@ public final class PlainRun implements TestExecutionListener {
     }
 
     /**
-     * Whether an error or a TODO of the subject fails the try, whatever the test made of it. The harness of a lab may put
-     * up with those of a later task, so a marked property decides itself, unless a fixture has replaced its result.
+     * Whether an error or a TODO of the subject fails the try, even if the test caught it. A lab's harness may tolerate
+     * those of a later task, so a {@code @Check} property decides itself, unless a fixture has replaced its result.
      */
     private boolean decides(Throwable stop, Throwable thrown) {
         if (!check.isMarkedProperty()) {

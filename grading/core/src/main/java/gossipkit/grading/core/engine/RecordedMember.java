@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The constructor arguments and the first calls of a member, kept so that they can be made again on another. */
+/** A member's constructor arguments and first calls, recorded so that {@link Twins} can repeat them. */
 public final class RecordedMember {
 
     private static final int CALLS_MAX = 200;
@@ -40,7 +40,7 @@ public final class RecordedMember {
     /** One call, with copies of its arguments. */
     record Call(Operation operation, Object[] arguments, Instant at) {
 
-        /** Makes this call on that member. The result is a copy that later calls cannot change. */
+        /** Repeats this call on the member. The result is a copy that later calls cannot change. */
         Object on(InvocationHandler member) throws Throwable {
             Object result = member.invoke(null, operation.method(), copies(operation, arguments));
             return operation.result() == null ? null : copy(operation.result(), result);
@@ -51,7 +51,7 @@ public final class RecordedMember {
         }
     }
 
-    /** A random stream grows from one number, see {@link Instances#make}, and that is kept. */
+    /** Of a random generator only one number is stored, since {@link Instances#make} uses it only for a seed. */
     RecordedMember(CheckInfo check, Contract contract, AtomicInteger callsLeft, Object[] arguments) {
         this.check = check;
         this.contract = contract;
@@ -78,7 +78,7 @@ public final class RecordedMember {
         return argument;
     }
 
-    /** Makes the member whose calls are kept. */
+    /** Creates the member, wrapped so that its calls are recorded. */
     InvocationHandler make(Instances instances) throws Throwable {
         InvocationHandler member = instances.make(arguments);
         return (proxy, method, given) -> {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How the ordinary tests of a lab run, and are repeated for a report. The defaults are those of a built-in lab. */
+/** The strategy by which a lab runs and replays its ordinary tests. The defaults are for built-in labs. */
 public interface RunKind {
 
     /** A longer run is repeated only for the first failure and for a guarantee. */
@@ -41,12 +41,12 @@ public interface RunKind {
         return false;
     }
 
-    /** Whether repeating that run can show more of it. */
+    /** Whether a replay of the run can add details, such as the members' states. */
     default boolean canShowMore(CheckResult result) {
         return !result.calls().isEmpty();
     }
 
-    /** Whether a report does repeat it. */
+    /** Whether the run is replayed to add details to the report. */
     default boolean showsMore(CheckReport check, CheckResult result, boolean isFirst) {
         boolean matters = isFirst || check.isGuarantee() && check.breaksGuarantee();
         return check.isViolated()

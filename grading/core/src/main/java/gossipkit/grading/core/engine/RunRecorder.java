@@ -26,12 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Takes down a run that is repeated for a reader: its calls, what each printed, and what the member held at the end. */
+/** Records a run that is replayed for a report: its calls, what each printed, and the members' states. */
 public final class RunRecorder implements AutoCloseable {
 
     private static final int PRINTS_MAX = 500;
 
-    /** So many characters fit into the bytes that a sandbox passes on, so both isolations show the same. */
+    /** This many characters fit into the output that a sandbox passes on, so reports are the same without one. */
     private static final int CHARS_MAX = Limits.PRINTED_BYTES_OF_CALL / 4;
 
     private final Printed printed = new Printed(0, System.out);
@@ -43,14 +43,14 @@ public final class RunRecorder implements AutoCloseable {
     private CallStory calls = new CallStory();
     private long rehearsals = Subject.rehearsals();
 
-    /** @param run a check may begin several, and only the last one is shown */
+    /** The text that one call printed. It names its run, since a check may begin several and only the last is shown. */
     private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
 
     public RunRecorder() {
         this(Integer.MAX_VALUE);
     }
 
-    /** @param statesFrom from the call with this ordinal on, each object is asked what it holds */
+    /** @param statesFrom the ordinal of the first call after which the called object's state is read */
     RunRecorder(int statesFrom) {
         this.statesFrom = statesFrom;
         Holdings.takeOffer();
@@ -63,7 +63,7 @@ public final class RunRecorder implements AutoCloseable {
             calls = new CallStory();
         }
         if (run() == calls) {
-            // Nothing else tells that the check has turned to other objects.
+            // A new object is the only sign that the check has moved on, so the offered state table is dropped.
             Holdings.takeOffer();
         }
         calls.made(object);
@@ -71,21 +71,21 @@ public final class RunRecorder implements AutoCloseable {
         takePrinted(object, call);
     }
 
-    /** The calls of that new object will be reported. */
+    /** Starts to track the state of a new object. */
     void watch(InvocationHandler target, Part part) {
         MemberProbe probe = new MemberProbe(numbered.count(), part, target);
         probes.put(target, probe);
         readState(probe);
     }
 
-    /** What the object held when it was last asked, and what it holds now. */
+    /** The object's previous and current state. */
     private Optional<RecordedCall.State> readState(MemberProbe probe) {
         Optional<Map<String, String>> now = numbered.count() < statesFrom ? Optional.empty() : probe.read();
         return Optional.ofNullable(held.put(probe, now.orElse(null)))
                 .flatMap(before -> now.map(after -> new RecordedCall.State(before, after)));
     }
 
-    /** A call has returned that result, or thrown it. */
+    /** Records a call that has ended. {@code result} is what it returned or threw. */
     void called(InvocationHandler target, String object, Method method, Object[] arguments, Object result) {
         calls.add(object, method, arguments, result);
         takePrinted(object, CallName.of(method, arguments));
@@ -101,7 +101,7 @@ public final class RunRecorder implements AutoCloseable {
         numbered.add(run(), probe, method, arguments, result, state);
     }
 
-    /** One try of an ordinary test is over, and the next has a story of its own. */
+    /** Starts a new list of calls for the next try of an ordinary test. */
     void restart() {
         calls = new CallStory();
     }
@@ -126,7 +126,7 @@ public final class RunRecorder implements AutoCloseable {
         return Subject.lastRun().orElse(calls);
     }
 
-    /** What has happened. The subject's results are asked for their text, so only a guarded thread may call it. */
+    /** The recorded run. This calls toString on the subject's results, so only a guarded thread may call it. */
     Run finish() {
         if (run() != calls) {
             return run();
@@ -135,7 +135,7 @@ public final class RunRecorder implements AutoCloseable {
         return () -> story;
     }
 
-    /** The run up to the answer of the call that is under way. Ask the result once the run is over. */
+    /** The run up to the answer of the current call. Call the supplier only after the run has ended. */
     public Supplier<Story> untilAnswer() {
         Run run = run();
         boolean notedOnReturn = run == calls;
@@ -160,12 +160,12 @@ public final class RunRecorder implements AutoCloseable {
                 || event instanceof Event.Arrived && !story.alone();
     }
 
-    /** The calls of the last run. Only a guarded thread may ask. */
+    /** The calls of the last run. Only a guarded thread, which enforces the limits on a subject, may call this. */
     List<RecordedCall> calls() {
         return numbered.of(run());
     }
 
-    /** What the last calls of that run have printed. */
+    /** The most recent output of the last run. */
     List<CallOutput> prints() {
         takePrintedByCheck();
         return prints.stream()
@@ -179,14 +179,14 @@ public final class RunRecorder implements AutoCloseable {
                 .toList();
     }
 
-    /** What the lab offers to show of the member. This calls the member, so ask it last. */
+    /** The member's state table, if the check offers one. This calls the member, so use it last. */
     Optional<StateTable> state() {
         try {
             return Holdings.takeOffer().map(Supplier::get).flatMap(StateTable::of);
         } catch (GraderFault fault) {
             throw fault;
         } catch (Throwable unanswered) {
-            // The class may throw in a view that is not written yet. Its failure stands without the table.
+            // The subject may throw in an unfinished query. The failure is then reported without the table.
             return Optional.empty();
         }
     }

@@ -15,15 +15,15 @@ import java.util.Map;
  */
 public record Sample(CheckInfo check, List<Object> arguments, long calls) {
 
-    /** On the known mistakes, more runs find no more lines. */
+    /** Measured on the mutants: more calls than this find no more suspicious lines. */
     private static final int CALLS_MAX = 2_000;
 
     private static final int CALLS_OF_RUN_MAX = 100;
 
     /**
-     * Short runs of the public checks, few enough to repeat: the first ones of each check, with an equal share of calls.
+     * Chooses short runs of visible checks to repeat: the first runs of each check, with an equal share of calls.
      *
-     * @param bonus whether those of the bonus are wanted, or else those of the exercise itself
+     * @param bonus true for the runs of the bonus, false for those of the other tasks
      */
     public static List<Sample> fairShare(List<Sample> samples, boolean bonus) {
         record Queued(Sample sample, long callsOfCheck) {}
@@ -46,7 +46,7 @@ public record Sample(CheckInfo check, List<Object> arguments, long calls) {
         return chosen;
     }
 
-    /** Whether the run is a generated history, and not a scene. */
+    /** Whether the run plays a generated history. */
     public boolean playsHistory() {
         return arguments.stream().anyMatch(Minimiser::isHistory);
     }

@@ -6,20 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Repeats runs of checks on a subject, without generating them again. */
+/** Repeats runs of checks on a subject from their stored arguments, without generating them again. */
 public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwitch) {
 
-    /**
-     * The next runs are about the subject. A history that several checks judge is then played once.
-     *
-     * @param recorder null if nobody wants to know of the calls
-     */
+    /** Renews the subject's budget, and binds the checks to the subject. {@code recorder} may be null. */
     public Binding bind(RunRecorder recorder) {
         subject.budget().renew();
         return Binding.bind(subject, seed, recorder);
     }
 
-    /** Why the run does not pass; empty if it does. A run that hangs counts as a loss. */
+    /** Returns why the run fails; empty if it passes. A run that hangs is abandoned, and reported as a failure. */
     public Optional<Diagnosis> play(CheckInfo check, List<Object> arguments, RunRecorder recorder) {
         return play(check, arguments, recorder, () -> false);
     }

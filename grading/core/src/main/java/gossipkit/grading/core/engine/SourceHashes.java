@@ -27,8 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * For each lab, a hash of the {@link SourceNormalizer code} that decides its grades. Class files would not do, because each
- * compiler writes other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
+ * Hashes the {@link SourceNormalizer source code} that decides each lab's grades. Class files would not do, because compilers
+ * differ. The build stores the hashes in this module's jar, for kits that come without the sources.
  */
 public final class SourceHashes {
 
@@ -43,7 +43,7 @@ public final class SourceHashes {
 
     private static final List<String> MODULES = List.of("exercise", "tests", "grading/remote", "grading/core");
     private static final Pattern LAB_CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
-    /** The package of a lab's vocabulary or checks, as a path or as Java writes it. */
+    /** The package of a lab's API types or checks, as a path or as Java writes it. */
     private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit[./](?:tests[./])?([a-z]+)(?=[./])");
 
     private static final Pattern HIDDEN = Pattern.compile("gossipkit/tests/[a-z]+/hidden/.*");
@@ -130,7 +130,7 @@ public final class SourceHashes {
         return rest;
     }
 
-    /** What all labs share, the lab's own packages, and those of other labs that any of these name. */
+    /** The shared files, the lab's own packages, and the packages of other labs that these refer to. */
     private SortedMap<String, String> usedBy(String lab) {
         SortedMap<String, String> used = new TreeMap<>();
         List<String> start = List.of(SHARED, "gossipkit." + lab, "gossipkit.tests." + lab);

@@ -10,7 +10,7 @@ import gossipkit.grading.core.result.Outcome;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The tasks whose essential check has hit a limit. They score 0, so their other checks, which would take long, are skipped. */
+/** The tasks whose essential check has hit a limit. They score 0, so the grader skips their other checks. */
 final class StoppedTasks {
 
     private static final Failure NOT_NEEDED =
@@ -37,7 +37,7 @@ final class StoppedTasks {
         }
     }
 
-    /** A cached grade may be scored with other settings, so even a classic mistake that the course waives is looked for. */
+    /** Whether the check must still run. Checks of waived classic mistakes do, as a cached grade may be rescored. */
     boolean isNeeded(CheckInfo check) {
         return !stopped.contains(check.item())
                 || check.essential()

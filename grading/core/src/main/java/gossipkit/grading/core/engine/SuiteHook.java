@@ -12,7 +12,7 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
-/** Hands each property and each try to the run that is under way. Outside the grader it does nothing. */
+/** The jqwik hook through which the grader controls each property and try. Outside the grader it does nothing. */
 public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     /** A try includes its lifecycle methods and the hooks of the check, which may call the subject too. */

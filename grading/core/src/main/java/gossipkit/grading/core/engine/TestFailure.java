@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
-/** What something thrown out of an ordinary test means. */
+/** Turns what a test has thrown into a {@link Diagnosis}, with a message that is the same in every process. */
 public final class TestFailure {
 
     /** Skipped or aborted is not passed. */
@@ -29,11 +29,11 @@ public final class TestFailure {
     private static final int CHARS_MAX = 2_000;
     private static final int LINES_AT_EACH_END = 20;
 
-    /** These line breaks are the library's, and belong to no value. */
+    /** An "expected ... but was ..." message whose line breaks come from the library, and not from the values. */
     private static final Pattern TWO_VALUES =
             Pattern.compile("((\\[|value of).*\\n)?[Ee]xpected *: .*\\n *but( was)? *: .*");
 
-    /** AssertJ quotes the stack of an exception, which differs between a process of its own and the grader's. */
+    /** AssertJ quotes stack traces, which differ between a separate process and the grader's own. */
     private static final Pattern STACK_LINE =
             Pattern.compile("at [^\\s(]+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*");
 
@@ -53,7 +53,7 @@ public final class TestFailure {
 
     private TestFailure() {}
 
-    /** A message and its place, without what differs between processes. It is one line, since AssertJ's first says nothing. */
+    /** A message and its location, the same in every process. Lines are joined, as AssertJ's first says little. */
     public static String text(String message, String place) {
         String line = repeatable(message)
                 .lines()
@@ -64,7 +64,7 @@ public final class TestFailure {
                 + (place.isEmpty() ? "" : " (" + Harmless.line(repeatable(place), CHARS_MAX) + ")");
     }
 
-    /** The difference of two texts, or else a message whose lines matter. Empty if {@link #text} shows all. */
+    /** A multi-line display of the difference of two texts, or of the message. Empty if {@link #text} shows all. */
     public static Optional<Failure.Display> display(String message, Optional<TextDifference> difference, String place) {
         if (difference.isPresent()) {
             TextDifference texts = difference.get();
@@ -102,7 +102,7 @@ public final class TestFailure {
                 .replaceAll(TestFailure::withoutHash);
     }
 
-    /** A name such as {@code BST} may be a class or a value. What looks like a hash then reads as in the sandbox. */
+    /** Drops the hash after a class name. If the name may be a value ({@code BST}), writes the sandbox's 1. */
     private static String withoutHash(MatchResult nameAndHash) {
         if (CLASS_NAME.matcher(nameAndHash.group(1)).find()) {
             return "$1";
@@ -110,7 +110,7 @@ public final class TestFailure {
         return nameAndHash.group().matches(".*@\\d{1,7}|[^A-Z]*@\\d+") ? "$0" : "$1@1";
     }
 
-    /** The failure of a property that is called directly. The kit's own checks must cope with any answer. */
+    /** Diagnoses a property that the grader calls directly. An exception in a built-in check is the kit's fault. */
     static Diagnosis ofTry(Throwable thrown, CheckInfo check, boolean subjectWasCalled) {
         Diagnosis found = Diagnosis.of(thrown, check);
         return found.fault().isEmpty() || check.isReleased()
@@ -126,7 +126,7 @@ public final class TestFailure {
                                 && frame.getMethodName().equals("afterTry"));
     }
 
-    /** jqwik wraps what an action or an invariant throws, in an error that lists all actions. The diagram has those. */
+    /** Removes jqwik's wrapper around what an action or invariant throws. The diagram already lists the actions. */
     private static Throwable unwrapped(Throwable thrown) {
         boolean isWrapper = thrown instanceof AssertionFailedError
                 && thrown.getCause() != null

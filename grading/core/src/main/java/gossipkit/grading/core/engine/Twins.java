@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Two new members that get the calls of a recorded one. The second sees sets and maps in the other order, and has other
- * identity hash codes. Nothing else differs, so neither must their answers.
+ * Replays the calls of a recorded member on two new members, to find nondeterminism. The second sees sets and maps in
+ * another order, and has other identity hash codes. Nothing else differs, so their answers must be equal.
  */
 final class Twins {
 
@@ -28,7 +28,7 @@ final class Twins {
     private final Budget budget = new Budget();
     private Instant now;
 
-    /** What a call returned, or the type of what it threw. */
+    /** What a call returned, or the type of what it threw. {@code isLast} means that no call may follow. */
     private record Answer(Object value, boolean isThrown, boolean isLast) {
 
         @Override
@@ -43,7 +43,7 @@ final class Twins {
         this.now = recorded.born();
     }
 
-    /** The first call that they answer differently, as a breach of that rule. */
+    /** The first call that the two members answer differently, as a violation of the rule. */
     Optional<Failure> difference(String rule) {
         Answer usual = answer(() -> instances.make(recorded.arguments(() -> now)));
         Answer other = answer(() -> instances.inOtherOrder().orElseThrow().make(recorded.arguments(() -> now)));

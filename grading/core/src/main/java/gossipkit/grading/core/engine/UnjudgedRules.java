@@ -20,7 +20,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the checks that ask a model for a rule that it can never report, so that they pass whatever the code does. */
+/** Finds checks that test a rule which the lab's model can never report, so that they pass whatever the code does. */
 public final class UnjudgedRules {
 
     private final Lab lab;
@@ -43,7 +43,7 @@ public final class UnjudgedRules {
         }
     }
 
-    /** Watches the checks that this grade runs in this JVM. */
+    /** Runs the grade, and examines each rule that its checks name in this JVM. */
     public <T> T watch(Supplier<T> grade) {
         return NamedRules.reportingTo(this::examine, grade);
     }

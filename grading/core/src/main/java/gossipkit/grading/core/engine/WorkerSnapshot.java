@@ -19,7 +19,7 @@ record WorkerSnapshot(boolean waits, List<StackTraceElement> stack) {
         return new WorkerSnapshot(info.getThreadState() == Thread.State.WAITING, List.of(info.getStackTrace()));
     }
 
-    /** The newest line of the subject. */
+    /** The innermost line of the subject's code on the stack. */
     Optional<Place> place() {
         return stack.stream()
                 .filter(frame -> Thrown.isOfSubject(frame) && frame.getLineNumber() > 0)

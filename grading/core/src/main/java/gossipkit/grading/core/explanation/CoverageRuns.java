@@ -16,7 +16,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Repeats runs on a copy of a subject that has probes, and tells which of them each run reaches. */
+/** Repeats runs on a copy of a subject with coverage probes, so that {@link SuspectSearch} knows what each reaches. */
 final class CoverageRuns {
 
     private final LoadedSubject copy;
@@ -58,7 +58,7 @@ final class CoverageRuns {
         return new CopyLostException();
     }
 
-    /** Call by call, since a host would else make calls that the class does not get at home. */
+    /** Records coverage only during calls. Turns off calls made ahead of time, which a local run would not make. */
     private static Instances recorded(Instances instances) {
         return arguments -> {
             InvocationHandler object = during(() -> instances.callByCall().make(arguments));

@@ -13,7 +13,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 
-/** Repeats the failing runs of a grade to explain them. It calls the subject again, so use it only after all checks have run. */
+/** Replays the failing runs of a grade to explain them. It calls the subject, so use it only after all checks. */
 public final class Explainer {
 
     private final KillSwitch killSwitch;
@@ -21,7 +21,7 @@ public final class Explainer {
     private final ShownStates states;
     private final SuspectSearch suspects;
 
-    /** @param killSwitch that of the suite which has run the checks */
+    /** @param killSwitch the kill switch of the suite that ran the checks */
     public Explainer(CheckCatalogue catalogue, SuiteSettings settings, KillSwitch killSwitch) {
         this.killSwitch = killSwitch;
         this.replay = new Replay(catalogue, killSwitch);

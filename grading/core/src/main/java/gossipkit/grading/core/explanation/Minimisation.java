@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Plays the histories that the {@link Minimiser} tries for one run of a check. */
+/** Shortens the history of one run of a check, by playing each shorter history that {@link Minimiser} proposes. */
 public final class Minimisation {
 
     /** Counted in calls, since a limit in seconds would give other reports on other machines. */
@@ -31,7 +31,7 @@ public final class Minimisation {
     /**
      * The arguments of the shortest run.
      *
-     * @param awkward what is awkward in them, and needed for the failure
+     * @param awkward descriptions of the edge-case values that the failure needs
      */
     public record Shortest(List<Object> arguments, List<String> awkward) {}
 
@@ -60,7 +60,7 @@ public final class Minimisation {
                         shortest(found -> found.filter(wanted::isSameMistake).isPresent()));
     }
 
-    /** @param isWanted asked after each run, with its failure */
+    /** @param isWanted decides from a candidate's failure (empty if it passed) whether to accept the candidate */
     public Shortest shortest(Predicate<Optional<Diagnosis>> isWanted) {
         for (int index = 0; index < arguments.size(); index++) {
             if (Minimiser.isHistory(arguments.get(index))) {

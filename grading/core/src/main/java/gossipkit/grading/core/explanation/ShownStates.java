@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds the members' states, or the calls of an imported test, to the runs that a report's page draws. A grade without a failure costs nothing here. */
+/** Replays the failing runs that a report draws, to add the members' states or the calls of an imported test. */
 final class ShownStates {
 
     private final KillSwitch killSwitch;
@@ -24,7 +24,6 @@ final class ShownStates {
         replay = new Replay(catalogue, killSwitch);
     }
 
-    /** @param results those that the report was made from */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results) {
         RunKind kind = RunKind.of(report.lab());
         if (results.stream().noneMatch(kind::canShowMore)) {

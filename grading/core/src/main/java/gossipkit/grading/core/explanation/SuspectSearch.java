@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the suspect lines of a report's first failure. It repeats the failing runs and some passing ones on a copy of the
- * subject, which has its own classes, process and budget. So it changes nothing else in a grade, and a grade without a
- * failure records nothing. Hidden checks take no part.
+ * Finds the suspicious lines of a report's first failure, by comparing the coverage of failing and passing runs. The
+ * runs are repeated on a copy of the subject with its own classes, process and budget, so they cannot affect the grade.
+ * Hidden checks are left out.
  */
 final class SuspectSearch {
 
@@ -56,10 +56,10 @@ final class SuspectSearch {
     }
 
     /**
-     * Returns the report with suspects at its first failure if that has a run to show.
+     * Adds suspicious lines to the report's first failure, if that failure has a run to show.
      *
-     * @param results those that the report was made from
-     * @param passed runs that have held
+     * @param results the results from which the report was made
+     * @param passed the runs that passed
      */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, List<Sample> passed) {
         List<FailureGroup> groups = report.diagnosis().visibleGroups();
@@ -103,7 +103,7 @@ final class SuspectSearch {
         }
         CompiledSubject probed = probes.get().subject();
         Bonus<CompiledSubject> second = bonus ? Bonus.of(probed) : Bonus.none();
-        // The subject has printed the same before.
+        // Suppresses the copy's duplicate output.
         PrintedOutput dropped = new PrintedOutput();
         try (dropped;
                 LoadedSubject copy = origin.loader().load(probed.with(second))) {
@@ -117,7 +117,7 @@ final class SuspectSearch {
         } catch (Ungradable | CopyLostException tooLargeOrTooSlow) {
             return Optional.empty();
         } catch (GraderFault fault) {
-            // The grade is complete, and a guess that is missing must not void it.
+            // The grade is complete, so a fault in this optional search must not invalidate it.
             fault.told();
             return Optional.empty();
         }

@@ -14,10 +14,10 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the checks that a course drops. They come after all others, so that nothing in them can cost points or the pass. */
+/** Runs the checks that a course has dropped from the score. They run last, so they cannot cost points or the pass. */
 record DroppedRun(CheckCatalogue catalogue, SuiteSettings settings) {
 
-    /** Those results, followed by those of their tasks' dropped checks. */
+    /** The graded results, followed by the results of the dropped checks of the same tasks. */
     List<CheckResult> after(List<CheckResult> graded, LoadedSubject subject, long seed) {
         List<CheckResult> dropped =
                 of(graded.stream().map(result -> result.check().item()), subject, seed);
@@ -25,7 +25,6 @@ record DroppedRun(CheckCatalogue catalogue, SuiteSettings settings) {
                 .toList();
     }
 
-    /** The outcomes of the dropped checks of those tasks. */
     private List<CheckResult> of(Stream<Item> tasks, LoadedSubject subject, long seed) {
         List<CheckInfo> checks = tasks.distinct()
                 .filter(task -> !task.equals(Item.GUARANTEES))

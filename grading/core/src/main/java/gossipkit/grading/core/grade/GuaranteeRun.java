@@ -35,7 +35,7 @@ final class GuaranteeRun {
         return SuiteResult.of(List.of(ofTasks, suite.runMore(subject, seed, checks, onward)));
     }
 
-    /** Most TODOs of later tasks are comments, which throw nothing; and learners leave some in code that works. */
+    /** Whether the task has no TODO or passes its essential checks: learners leave TODOs in working code. */
     private static boolean isBegun(Item task, SuiteResult ofTasks, LoadedSubject subject) {
         boolean hasTodo =
                 subject.origin().stream().anyMatch(origin -> origin.sources().hasTodo(task));

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * Updates a grade after only hidden checks have changed: it runs all hidden checks, and keeps the other results.
  *
  * <p>Each member has its own static fields, so checks affect each other only through the limits that they share, an
- * interrupted call, printed output, essential checks, and the order of failures. If one of these may matter, there is no
- * update, and the caller grades the subject in full.
+ * interrupted call, printed output, essential checks, and the order of failures. If one of these may matter, there is
+ * no update, and the caller grades the subject in full.
  */
 public final class HiddenRegrade {
 

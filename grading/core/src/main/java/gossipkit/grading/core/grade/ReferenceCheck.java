@@ -27,11 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Grades the reference of a lab as a submission. What it loses, every learner would lose. */
+/** Verifies that a lab's reference gets full points, since every learner would lose what the reference loses. */
 public final class ReferenceCheck {
     private final Path passes;
 
-    /** @param check the id of the check that failed; empty if no single check is the cause */
+    /** A reason why the reference misses full points or a pass; {@code check} is empty if no check is the cause. */
     public record Loss(Optional<String> check, Failure failure) {
         private static Loss of(String cause) {
             return new Loss(Optional.empty(), Failure.of(cause));
@@ -58,17 +58,17 @@ public final class ReferenceCheck {
     }
 
     /**
-     * The check of a lab on this machine, with its passes in the user's cache.
+     * Creates the check for a lab on this machine. Passes are stored in the user's cache.
      *
-     * @param box the name of the sandbox, unless the reference runs inside the grader
+     * @param sandbox the name of the sandbox, unless the reference runs inside the grader
      */
-    public static ReferenceCheck of(SubjectSources reference, CheckCatalogue checks, Optional<String> box) {
+    public static ReferenceCheck of(SubjectSources reference, CheckCatalogue checks, Optional<String> sandbox) {
         Lab lab = checks.lab();
         Sha256 hash = new Sha256()
                 .addPart(Fingerprint.ofSuite(lab.id(), true))
                 .addPart(reference.codeHash())
                 .addPart(lab.java() + " " + lab.terms().dropped())
-                .addPart(ThisJava.home() + " " + Runtime.version() + " " + box);
+                .addPart(ThisJava.home() + " " + Runtime.version() + " " + sandbox);
         checks.guarantees().stream().map(CheckInfo::id).filter(lab::decidesPass).forEach(hash::addPart);
         return new ReferenceCheck(
                 UserCache.writable(UserCache.folder().resolve("references")).resolve(hash.hex()));
@@ -79,7 +79,7 @@ public final class ReferenceCheck {
         return Files.exists(passes);
     }
 
-    /** What that grade loses, unless a pass is cached. A loss is never cached, since the machine may be its cause. */
+    /** Runs the grade unless a pass is cached. A loss is never cached, since the machine may be its cause. */
     public List<Loss> losses(Seed seed, Supplier<List<Loss>> grade) {
         File passed = entry(seed);
         List<Loss> losses = passed.exists() ? List.of() : grade.get();

@@ -29,7 +29,7 @@ public final class StepwiseGrader {
     private final CheckCatalogue catalogue;
     private final Suite suite;
 
-    /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
+    /** Passing runs by check id, kept across steps: one task alone has too few for finding suspicious lines. */
     private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
 
     /** The results of {@link #gradeCheck}, and of the dropped checks that ran with it, by id. */
@@ -45,14 +45,14 @@ public final class StepwiseGrader {
         this.suite = grader.suite();
     }
 
-    /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
+    /** Begins a new subject for {@link #gradeNext}. */
     public void begin(LoadedSubject subject) {
         suite.newSubjectInSteps(subject, catalogue.base(), new SharedRuns());
     }
 
     /**
-     * Begins a task for {@link #gradeCheck}. It skips the runs that earlier tasks have played and that do not blame it,
-     * unless its check of determinism needs their calls.
+     * Begins a task for {@link #gradeCheck}. Runs that earlier tasks have played are skipped if they found no fault in
+     * this task, unless its determinism check needs their calls.
      *
      * @param subject newly loaded, from the same code as for the earlier tasks
      */
@@ -61,7 +61,7 @@ public final class StepwiseGrader {
         suite.newSubjectInSteps(subject, catalogue.base(), needsCalls ? new SharedRuns() : runsOfTasks);
     }
 
-    /** The item to grade again after all others: its check of determinism sees only the calls that came before it. */
+    /** The task to grade again after all others, because its determinism check sees only the calls made before it. */
     public Optional<Item> itemToRepeat(LoadedSubject subject) {
         return catalogue.base().stream()
                 .filter(check -> OtherOrderRun.isNamed(check, grader.lab().exercise()))
@@ -71,10 +71,10 @@ public final class StepwiseGrader {
     }
 
     /**
-     * Grades one item more of the subject, for those who do not wait for all: a check at a time.
+     * Grades one more task of the subject, check by check, so that the caller can stop early.
      *
-     * @param stopped asked before each check whether anybody still wants to know
-     * @return as {@link Grader#grade} with that item; empty if it was stopped
+     * @param stopped asked before each check; true cancels the grade
+     * @return as {@link Grader#grade} for that task; empty if it was stopped
      */
     public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier stopped) {
         Optional<Item> only = Optional.of(item);
@@ -91,8 +91,8 @@ public final class StepwiseGrader {
     }
 
     /**
-     * Grades one more check of the subject, and looks for no suspicious lines. The check of determinism repeats the calls
-     * of other checks, so its whole task runs with it.
+     * Grades one more check of the subject, without a search for suspicious lines. The determinism check repeats the
+     * calls of other checks, so its whole task runs with it.
      */
     public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
         List<CheckInfo> checks =

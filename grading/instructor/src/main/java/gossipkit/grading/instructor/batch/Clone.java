@@ -12,9 +12,8 @@ import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A submission that is a git clone. A repository that cannot be read costs only its own grade. */
-record Clone(
-        Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
+/** Reads a submission that is a git clone, for a batch. An unreadable repository affects only its own grade. */
+record Clone(Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
 
     /** Returns what is to be graded. To date commits, the deadline must have a time zone. */
     Submission read(boolean atDeadline) {

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Notices if the graded code of a clone may not be the learner's own, but an answer that the instructor has published. */
+/**
+ * Adds a notice if the graded code of a clone may be a solution that the instructor has published. The signs are code
+ * from a commit that clones of other teams have too ("shared"), and late code just before a handout update.
+ */
 final class CodeOriginCheck {
 
     private final Clone repository;
@@ -27,7 +30,7 @@ final class CodeOriginCheck {
         deadline = new DueTime(repository.course(), repository.course().due().map(Deadline::lastMinute));
     }
 
-    /** Lists graded code that may be the instructor's answer, with what would be graded without it. */
+    /** Adds the notices for suspicious code. Each names the commit that would be graded without that code. */
     void check(Commit handIn, Instant end, GitHistory.Condition hasGradedCode) throws IOException {
         if (followsSharedSources(handIn) && hasSharedCode(handIn) && hasGradedCode.test(handIn)) {
             listShared(history.originOf(handIn), end);
@@ -60,7 +63,7 @@ final class CodeOriginCheck {
         }
     }
 
-    /** Compares ids only, which spares most clones the search through older code. A blobless clone has none. */
+    /** A quick test by ids, which spares most clones the search through older code, which a blobless clone lacks. */
     private boolean followsSharedSources(Commit commit) throws IOException {
         return !git.lastWhere(List.of(commit), older -> isSharedEdit(older) && history.touchesSources(older))
                 .isEmpty();
@@ -78,7 +81,7 @@ final class CodeOriginCheck {
                                 .isSameTeam(repository.submission().name(), other));
     }
 
-    /** Such code may be an answer that only this learner has got. */
+    /** Whether the code is late and precedes a handout update: it may be a solution that only this learner pulled. */
     private boolean isLateBeforeUpdate(Commit commit) throws IOException {
         return handout.isLearnersDespiteUpdate(commit) && hasLateCode(commit);
     }

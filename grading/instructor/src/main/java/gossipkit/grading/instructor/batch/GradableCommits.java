@@ -7,7 +7,7 @@ import java.util.List;
 /** The commits of a clone's checked-out branch that may be graded: those that are not updates of the handout. */
 record GradableCommits(GitHistory git, Commit head, CodeHistory history, HandoutCommits handout) {
 
-    /** The last commits before the end that may be graded, one for each code. The first counts. */
+    /** The last gradable commits before {@code end}, one for each distinct version of the code. The first is graded. */
     List<Commit> lastBefore(Instant end) throws IOException {
         return lastBefore(end, any -> false);
     }
