@@ -7,7 +7,7 @@ import gossipkit.grading.core.engine.RunRecorder;
 import gossipkit.grading.core.engine.Sample;
 import gossipkit.grading.core.engine.SamplePlayer;
 import gossipkit.grading.core.engine.Thrown;
-import gossipkit.grading.core.explanation.Minimisation;
+import gossipkit.grading.core.explanation.HistoryMinimisation;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
@@ -77,8 +77,8 @@ final class WitnessSearch {
     private Sample minimised(Sample sample) {
         player.bind(null);
         compareUntilDifference(() -> {});
-        Minimisation minimisation = new Minimisation(player, sample.check(), sample.arguments());
-        Minimisation.Shortest shortest = minimisation.shortest(outcome -> {
+        HistoryMinimisation minimisation = new HistoryMinimisation(player, sample.check(), sample.arguments());
+        HistoryMinimisation.Shortest shortest = minimisation.shortest(outcome -> {
             boolean differs = difference != null;
             compareUntilDifference(() -> {});
             return differs;

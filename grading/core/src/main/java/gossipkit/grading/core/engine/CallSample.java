@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Records the calls on every eighth member that a check creates, so that {@link OtherOrderRun} can repeat them. The
+ * Records the calls on every eighth member that a check creates, so that {@link DeterminismRun} can repeat them. The
  * sample is the same locally and in a batch. Hidden checks are left out, since learners do not have them.
  */
 public final class CallSample {

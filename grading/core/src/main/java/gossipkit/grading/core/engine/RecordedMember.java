@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** A member's constructor arguments and first calls, recorded so that {@link Twins} can repeat them. */
+/** A member's constructor arguments and first calls, recorded so that {@link HashOrderReplay} can repeat them. */
 public final class RecordedMember {
 
     private static final int CALLS_MAX = 200;

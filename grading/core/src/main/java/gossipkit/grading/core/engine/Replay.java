@@ -122,7 +122,8 @@ public final class Replay {
         List<Object> arguments = SampleJson.read(token.sample(), check);
         try (RunRecorder recorder = new RunRecorder(statesFrom)) {
             if (check.isPlain()) {
-                PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
+                OrdinaryTestRun run =
+                        new OrdinaryTestRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
                 if (!arguments.isEmpty() && check.isOfJqwik()) {
                     run.tryOnly(token.sample());
                 }

@@ -21,7 +21,7 @@ public interface RunKind {
     }
 
     /** Runs a test, and returns why it did not pass. */
-    default Optional<Diagnosis> run(PlainRun test, LoadedSubject subject, long seed, KillSwitch killSwitch)
+    default Optional<Diagnosis> run(OrdinaryTestRun test, LoadedSubject subject, long seed, KillSwitch killSwitch)
             throws TimedOut {
         return test.inGrader(subject, seed, killSwitch);
     }

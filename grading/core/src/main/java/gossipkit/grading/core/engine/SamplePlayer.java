@@ -31,7 +31,7 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
         subject.budget().cutShort(true);
         try {
             return check.isPlain()
-                    ? new PlainRun(check, 0, recorder).on(subject, seed, killSwitch)
+                    ? new OrdinaryTestRun(check, 0, recorder).on(subject, seed, killSwitch)
                     : killSwitch.call(
                             () -> isKnownToPass.getAsBoolean() ? Optional.empty() : Replay.invoke(check, arguments));
         } catch (TimedOut e) {

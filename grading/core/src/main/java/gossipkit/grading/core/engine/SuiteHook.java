@@ -20,7 +20,7 @@ public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        PlainRun.current().ifPresent(run -> run.prepare(context.attributes()));
+        OrdinaryTestRun.current().ifPresent(run -> run.prepare(context.attributes()));
         return SuiteRun.running(context.targetMethod())
                 .map(suite -> suite.execute(context, property))
                 .orElseGet(property::execute);
@@ -28,7 +28,7 @@ public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
-        Optional<PlainRun> plain = PlainRun.current();
+        Optional<OrdinaryTestRun> plain = OrdinaryTestRun.current();
         if (plain.isPresent()) {
             return plain.get().tryOnce(context.targetMethod(), executor, sample);
         }

@@ -18,14 +18,14 @@ public final class Explainer {
 
     private final KillSwitch killSwitch;
     private final Replay replay;
-    private final ShownStates states;
+    private final FailureStateReplay states;
     private final SuspectSearch suspects;
 
     /** @param killSwitch the kill switch of the suite that ran the checks */
     public Explainer(CheckCatalogue catalogue, SuiteSettings settings, KillSwitch killSwitch) {
         this.killSwitch = killSwitch;
         this.replay = new Replay(catalogue, killSwitch);
-        this.states = new ShownStates(catalogue, settings);
+        this.states = new FailureStateReplay(catalogue, settings);
         this.suspects = new SuspectSearch(settings);
     }
 
@@ -43,7 +43,7 @@ public final class Explainer {
     private CheckResult minimised(LoadedSubject subject, CheckResult failed) {
         long seed = failed.token().orElseThrow().seed();
         Failure failure = failed.failure().orElseThrow();
-        return Minimisation.of(new SamplePlayer(subject, seed, killSwitch), failed)
+        return HistoryMinimisation.of(new SamplePlayer(subject, seed, killSwitch), failed)
                 .map(shortest -> replay.again(subject, Replay.token(failed.check(), seed, shortest.arguments()))
                         .withSample(shortest.arguments())
                         .needing(shortest.awkward())

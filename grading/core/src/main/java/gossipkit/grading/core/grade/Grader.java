@@ -37,7 +37,7 @@ public final class Grader {
     private final Suite suite;
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
-    private final DroppedRun droppedRun;
+    private final DroppedChecksRun droppedRun;
     private final Explainer explainer;
     private final String version = KitVersion.text();
 
@@ -51,7 +51,7 @@ public final class Grader {
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
-        this.droppedRun = new DroppedRun(catalogue, settings);
+        this.droppedRun = new DroppedChecksRun(catalogue, settings);
         this.explainer = new Explainer(catalogue, settings, suite.killSwitch());
     }
 
@@ -170,7 +170,7 @@ public final class Grader {
     private record Results(
             List<CheckResult> base, List<CheckResult> bonus, Optional<String> bonusProblem, SuiteResult runs) {
 
-        Results withDropped(DroppedRun dropped, LoadedSubject subject, long seed) {
+        Results withDropped(DroppedChecksRun dropped, LoadedSubject subject, long seed) {
             return new Results(
                     dropped.after(base, subject, seed), dropped.after(bonus, subject, seed), bonusProblem, runs);
         }

@@ -2,7 +2,7 @@ package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.OtherOrderRun;
+import gossipkit.grading.core.engine.DeterminismRun;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.RunKind;
 import gossipkit.grading.core.engine.SuiteResult;
@@ -56,7 +56,7 @@ public final class HiddenRegrade {
         return !RunKind.of(catalogue.lab()).dependsOnHiddenChecks()
                 && catalogue.checks().stream()
                         .filter(CheckInfo::hidden)
-                        .noneMatch(check -> check.essential() || OtherOrderRun.isNamed(check))
+                        .noneMatch(check -> check.essential() || DeterminismRun.isNamed(check))
                 && report.verdict() == Verdict.GRADED
                 && report.bonusProblem().isEmpty()
                 && shareUsed < SHARE_MAX

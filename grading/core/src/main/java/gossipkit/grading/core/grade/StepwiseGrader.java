@@ -1,7 +1,7 @@
 package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.OtherOrderRun;
+import gossipkit.grading.core.engine.DeterminismRun;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Sample;
 import gossipkit.grading.core.engine.Suite;
@@ -57,14 +57,14 @@ public final class StepwiseGrader {
      * @param subject newly loaded, from the same code as for the earlier tasks
      */
     public void beginTask(LoadedSubject subject, Item task) {
-        boolean needsCalls = tasksUsedOrder && catalogue.of(task).stream().anyMatch(OtherOrderRun::isNamed);
+        boolean needsCalls = tasksUsedOrder && catalogue.of(task).stream().anyMatch(DeterminismRun::isNamed);
         suite.newSubjectInSteps(subject, catalogue.base(), needsCalls ? new SharedRuns() : runsOfTasks);
     }
 
     /** The task to grade again after all others, because its determinism check sees only the calls made before it. */
     public Optional<Item> itemToRepeat(LoadedSubject subject) {
         return catalogue.base().stream()
-                .filter(check -> OtherOrderRun.isNamed(check, grader.lab().exercise()))
+                .filter(check -> DeterminismRun.isNamed(check, grader.lab().exercise()))
                 .filter(check -> subject.instances().observations().usedOrder())
                 .map(CheckInfo::item)
                 .findFirst();
@@ -96,7 +96,7 @@ public final class StepwiseGrader {
      */
     public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
         List<CheckInfo> checks =
-                OtherOrderRun.isNamed(check, grader.lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
+                DeterminismRun.isNamed(check, grader.lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
         GradeReport report = grader.grade(
                 subject.withoutOrigin(),
                 seed,

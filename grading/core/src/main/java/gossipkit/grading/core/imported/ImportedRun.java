@@ -5,7 +5,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.engine.Diagnosis;
 import gossipkit.grading.core.engine.GuardedObject;
 import gossipkit.grading.core.engine.KillSwitch;
-import gossipkit.grading.core.engine.PlainRun;
+import gossipkit.grading.core.engine.OrdinaryTestRun;
 import gossipkit.grading.core.engine.RunKind;
 import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -82,7 +82,7 @@ public final class ImportedRun implements RunKind {
     }
 
     @Override
-    public Optional<Diagnosis> run(PlainRun test, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
+    public Optional<Diagnosis> run(OrdinaryTestRun test, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
         CheckInfo check = test.check();
         int shrinkTries = test.shrinkTriesMax();
         LinkedSubject subject = (LinkedSubject) loaded.instances();

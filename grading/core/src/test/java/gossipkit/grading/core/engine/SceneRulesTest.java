@@ -95,7 +95,7 @@ class SceneRulesTest {
     }
 
     private static List<String> problems(Lab lab, Runnable check) {
-        UnjudgedRules unjudged = new UnjudgedRules(lab);
+        UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
         return unjudged.watch(() -> {
             check.run();
             return unjudged.problems();

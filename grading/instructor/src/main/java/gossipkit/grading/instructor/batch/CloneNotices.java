@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Adds notices for a submitted git clone in which the instructor might count another commit or hand-in date. */
-record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory history) {
+record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, CodeHistory history) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 

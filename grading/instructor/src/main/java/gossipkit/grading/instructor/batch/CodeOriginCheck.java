@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class CodeOriginCheck {
 
-    private final Clone repository;
+    private final ClonedSubmission repository;
     private final GradableCommits commits;
     private final CloneNotices notices;
     private final GitHistory git;
@@ -20,7 +20,7 @@ final class CodeOriginCheck {
     private final HandoutCommits handout;
     private final DueTime deadline;
 
-    CodeOriginCheck(Clone repository, GradableCommits commits, CloneNotices notices) {
+    CodeOriginCheck(ClonedSubmission repository, GradableCommits commits, CloneNotices notices) {
         this.repository = repository;
         this.commits = commits;
         this.notices = notices;

@@ -15,7 +15,7 @@ final class CommitChoice {
 
     private static final int LATER_COMMITS_MAX = 20_000;
 
-    private final Clone repository;
+    private final ClonedSubmission repository;
     private final Submission submission;
     private final GitHistory git;
     private final boolean atDeadline;
@@ -27,7 +27,7 @@ final class CommitChoice {
     private final CloneNotices notices;
     private final CodeOriginCheck origin;
 
-    CommitChoice(Clone repository, GitHistory git, boolean atDeadline) throws IOException {
+    CommitChoice(ClonedSubmission repository, GitHistory git, boolean atDeadline) throws IOException {
         this.repository = repository;
         this.git = git;
         this.atDeadline = atDeadline;

@@ -76,7 +76,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
         boolean isUpload = !attempts.isEmpty() || one.learnerId().isPresent();
         if (CloneFolder.isClone(one) && !isUpload) {
             requireZone();
-            return new Clone(one, order.lab().terms(), code, handIns, shared).read(atDeadline);
+            return new ClonedSubmission(one, order.lab().terms(), code, handIns, shared).read(atDeadline);
         }
         if (atDeadline && !isUpload) {
             handIns.add(one.name(), HandInReceipt.undated("this is no git clone, so it is graded as it is"));

@@ -9,7 +9,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.engine.UnjudgedRules;
+import gossipkit.grading.core.engine.UnjudgedRuleFinder;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.grade.ReferenceCheck;
 import gossipkit.grading.core.grade.ReferenceCheck.Loss;
@@ -111,7 +111,7 @@ public final class ReferenceGuard {
     private List<Loss> losses(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
         CheckCatalogue checks = equipment.checks().apply(lab);
         ReferenceCheck check = ReferenceCheck.of(reference, checks, isolation.box());
-        UnjudgedRules unjudged = new UnjudgedRules(lab);
+        UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
         List<Loss> losses = check.losses(seed, () -> {
             try (ProgressLine progress = terminal.progress("checks of the reference")) {
                 return unjudged.watch(() -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));

@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.UnjudgedRules;
+import gossipkit.grading.core.engine.UnjudgedRuleFinder;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
@@ -67,7 +67,7 @@ public final class Soak {
     }
 
     Finding reference(Consumer<String> doing) {
-        UnjudgedRules unjudged = new UnjudgedRules(lab);
+        UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
         List<String> failures = unjudged.watch(() -> failures(Optional.empty(), doing));
         if (seeds > SEEDS_HERE_MAX) {
             // Those grades ran in other JVMs, unwatched.

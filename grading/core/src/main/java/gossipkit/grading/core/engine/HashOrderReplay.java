@@ -16,7 +16,7 @@ import java.util.Optional;
  * Replays the calls of a recorded member on two new members, to find nondeterminism. The second sees sets and maps in
  * another order, and has other identity hash codes. Nothing else differs, so their answers must be equal.
  */
-final class Twins {
+final class HashOrderReplay {
 
     /** How much of each answer is shown, and how much of that comes before the first difference. */
     private static final int SHOWN = 160;
@@ -37,7 +37,7 @@ final class Twins {
         }
     }
 
-    Twins(Instances instances, RecordedMember recorded) {
+    HashOrderReplay(Instances instances, RecordedMember recorded) {
         this.instances = instances;
         this.recorded = recorded;
         this.now = recorded.born();

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Replays the failing runs that a report draws, to add the members' states or the calls of an imported test. */
-final class ShownStates {
+final class FailureStateReplay {
 
     private final KillSwitch killSwitch;
     private final Replay replay;
 
-    ShownStates(CheckCatalogue catalogue, SuiteSettings settings) {
+    FailureStateReplay(CheckCatalogue catalogue, SuiteSettings settings) {
         killSwitch = new KillSwitch(settings.tryLimit());
         replay = new Replay(catalogue, killSwitch);
     }

@@ -32,13 +32,13 @@ import org.junit.platform.launcher.TestIdentifier;
  * Runs one ordinary test through its own engine, JUnit Jupiter or jqwik, with its fixtures and all its arguments, and
  * diagnoses its failure. A "try" is one execution of a property with one set of arguments (a sample).
  */
-public final class PlainRun implements TestExecutionListener {
+public final class OrdinaryTestRun implements TestExecutionListener {
 
     private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
     /** Describes a failure without calls of its own, such as that of a coverage check. */
     private static final String OUTSIDE_TRIES = "outside the tries, of which the first is shown";
 
-    private static volatile PlainRun current;
+    private static volatile OrdinaryTestRun current;
 
     private final CheckInfo check;
     private final int shrinkTriesMax;
@@ -66,7 +66,7 @@ public final class PlainRun implements TestExecutionListener {
      * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
      * @param recorder null if the calls need not be recorded
      */
-    PlainRun(CheckInfo check, int shrinkTriesMax, RunRecorder recorder) {
+    OrdinaryTestRun(CheckInfo check, int shrinkTriesMax, RunRecorder recorder) {
         this.check = check;
         this.shrinkTriesMax = shrinkTriesMax;
         this.recorder = recorder;
@@ -78,7 +78,7 @@ public final class PlainRun implements TestExecutionListener {
     }
 
     /** The run that is under way, for jqwik's hooks. */
-    static Optional<PlainRun> current() {
+    static Optional<OrdinaryTestRun> current() {
         return Optional.ofNullable(current);
     }
 
@@ -97,7 +97,7 @@ public final class PlainRun implements TestExecutionListener {
 
     Optional<Diagnosis> inGrader(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
         loader = new TestLoader(
-                PACKAGES.computeIfAbsent(check.type(), PlainRun::untimedPackageOf),
+                PACKAGES.computeIfAbsent(check.type(), OrdinaryTestRun::untimedPackageOf),
                 LinkedClasses.NONE,
                 Optional.empty());
         subject.prepareFor(check.hidden());
@@ -112,7 +112,7 @@ public final class PlainRun implements TestExecutionListener {
         }
         subject.endRun();
         if (binding.objects().freedTooEarly()) {
-            PlainRun again = new PlainRun(check, shrinkTriesMax, recorder);
+            OrdinaryTestRun again = new OrdinaryTestRun(check, shrinkTriesMax, recorder);
             again.keepsObjects = true;
             Optional<Diagnosis> found = again.inGrader(subject, seed, killSwitch);
             shown = again.shown;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds checks that test a rule which the lab's model can never report, so that they pass whatever the code does. */
-public final class UnjudgedRules {
+public final class UnjudgedRuleFinder {
 
     private final Lab lab;
     private final Map<String, Set<Integer>> tasksByRule = new HashMap<>();
@@ -31,7 +31,7 @@ public final class UnjudgedRules {
      * Collects the tasks for which each rule can be reported: those in which one of the lab's own checks names the
      * rule, even if the course drops that check.
      */
-    public UnjudgedRules(Lab graded) {
+    public UnjudgedRuleFinder(Lab graded) {
         lab = Labs.whole(graded.id());
         for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
             if (ActiveCourse.owns(lab.id()) || !ActiveCourse.has(check.type())) {

@@ -13,7 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Reads a submission that is a git clone, for a batch. An unreadable repository affects only its own grade. */
-record Clone(Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
+record ClonedSubmission(
+        Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
 
     /** Returns what is to be graded. To date commits, the deadline must have a time zone. */
     Submission read(boolean atDeadline) {

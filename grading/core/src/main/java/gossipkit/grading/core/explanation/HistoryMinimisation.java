@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Shortens the history of one run of a check, by playing each shorter history that {@link Minimiser} proposes. */
-public final class Minimisation {
+public final class HistoryMinimisation {
 
     /** Counted in calls, since a limit in seconds would give other reports on other machines. */
     private static final int CALLS_MAX = 60_000;
@@ -35,7 +35,7 @@ public final class Minimisation {
      */
     public record Shortest(List<Object> arguments, List<String> awkward) {}
 
-    public Minimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
+    public HistoryMinimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
         this.player = player;
         this.check = check;
         this.arguments = new ArrayList<>(arguments);
@@ -48,7 +48,8 @@ public final class Minimisation {
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.
         Binding binding = player.bind(null);
-        Optional<Shortest> shortest = new Minimisation(player, failed.check(), failed.sample()).withSameMistake();
+        Optional<Shortest> shortest =
+                new HistoryMinimisation(player, failed.check(), failed.sample()).withSameMistake();
         binding.requireNoFault();
         return shortest;
     }

@@ -12,16 +12,16 @@ import java.util.Optional;
 
 /**
  * Finds results that depend on an iteration order or a hash code that the JVM chooses. After the checks, it repeats a
- * sample of their calls with {@link Twins}. A difference fails the check that lab.yaml names under {@code determinism}.
+ * sample of their calls with {@link HashOrderReplay}. A difference fails the check that lab.yaml names under {@code determinism}.
  */
-public final class OtherOrderRun {
+public final class DeterminismRun {
 
     private final LoadedSubject subject;
     private final KillSwitch killSwitch;
     private final Optional<Part> part;
 
     /** The new object does nothing unless the determinism check is among {@code checks}. */
-    public OtherOrderRun(LoadedSubject subject, List<CheckInfo> checks, KillSwitch killSwitch) {
+    public DeterminismRun(LoadedSubject subject, List<CheckInfo> checks, KillSwitch killSwitch) {
         this.subject = subject;
         this.killSwitch = killSwitch;
         this.part = subject.lab().parts().stream()
@@ -67,7 +67,8 @@ public final class OtherOrderRun {
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
             for (RecordedMember member : sample.members()) {
-                Optional<Failure> difference = killSwitch.call(() -> new Twins(instances, member).difference(rule));
+                Optional<Failure> difference =
+                        killSwitch.call(() -> new HashOrderReplay(instances, member).difference(rule));
                 subject.endRun();
                 if (difference.isPresent()) {
                     return difference;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is to blame if a clone cannot be read. The objects are written here, since git refuses to write damaged ones. */
-class CloneTest {
+class ClonedSubmissionTest {
     private static final String SIGNED =
             "\nauthor A <a@uni.example> 1 +0000\ncommitter A <a@uni.example> 1 +0000\n\nWork";
     private final Lab lab = CourseLabs.of("versions", "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}");
@@ -72,7 +72,7 @@ class CloneTest {
     /** The clone gets no hand-ins. That stands for a bug, which strikes when a sound commit is dated. */
     private Ungradable refusal(boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
-        Submission read = new Clone(
+        Submission read = new ClonedSubmission(
                         bare, lab.terms(), new GradedCodeHasher(lab, true, false), null, new SharedCommits(List.of()))
                 .read(atDeadline);
         return assertThrows(Ungradable.class, () -> read.read(lab));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs the checks that a course has dropped from the score. They run last, so they cannot cost points or the pass. */
-record DroppedRun(CheckCatalogue catalogue, SuiteSettings settings) {
+record DroppedChecksRun(CheckCatalogue catalogue, SuiteSettings settings) {
 
     /** The graded results, followed by the results of the dropped checks of the same tasks. */
     List<CheckResult> after(List<CheckResult> graded, LoadedSubject subject, long seed) {
