@@ -82,7 +82,7 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
         } catch (HostGone givenUp) {
             return Trace.NONE;
         } catch (GraderFault fault) {
-            // The result is complete, and missing calls must not void it.
+            // The result is already complete, so a fault while tracing must not discard it.
             fault.told();
             return Trace.NONE;
         }

@@ -23,7 +23,7 @@ public interface DownloadNaming {
         return Optional.empty();
     }
 
-    /** The parsed name of a file in a learner's folder says; empty if the folder is read as a whole. */
+    /** The parsed name of a file in a learner's folder; empty if the folder is read as a whole. */
     default Optional<DownloadName> readInside(DownloadName folder, String file) {
         return Optional.empty();
     }
