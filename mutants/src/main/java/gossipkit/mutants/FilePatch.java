@@ -53,7 +53,11 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
         while (hunk.endsBlank() && hunk.before().size() > size(sizes.group(1))) {
             hunk = hunk.withoutLastLine();
         }
-        if (hunk.before().size() != size(sizes.group(1)) || hunk.after().size() != size(sizes.group(2))) {
+        int missing = size(sizes.group(1)) - hunk.before().size();
+        // An editor may also have trimmed a last line of context that was blank.
+        if (missing < 0
+                || missing > 1
+                || missing != size(sizes.group(2)) - hunk.after().size()) {
             throw new BrokenMutant("the hunk " + header + " has other numbers of lines than it says", header);
         }
         return hunk;

@@ -97,4 +97,12 @@ class ReferenceDiffsTest {
         assertThat(ReferenceDiffs.apply(diff, new TreeMap<>(Map.of("A.java", "one\nend\n"))))
                 .containsValue("two\nend\n");
     }
+
+    @Test
+    void aBlankLastLineOfContextMayBeTrimmed() {
+        String diff = "--- a/A.java\n+++ b/A.java\n@@ -1,2 +1,2 @@\n-one\n+two\n";
+
+        assertThat(ReferenceDiffs.apply(diff, new TreeMap<>(Map.of("A.java", "one\n\nend\n"))))
+                .containsValue("two\n\nend\n");
+    }
 }

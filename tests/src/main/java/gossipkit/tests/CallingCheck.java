@@ -18,8 +18,19 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** The class that jqwik is running. For an inherited property, the stack shows only the declaring type. */
-    static volatile Class<?> container;
+    private static volatile Class<?> container;
+
+    /**
+     * Names the class whose check is about to run, since the stack shows only the type that declares an inherited check.
+     *
+     * @param type null once the check has ended
+     * @return the class that was named before
+     */
+    public static Class<?> setContainer(Class<?> type) {
+        Class<?> before = container;
+        container = type;
+        return before;
+    }
 
     /** The nearest caller that is marked {@link Check}. */
     public static Optional<CallingCheck> find() {
@@ -44,7 +55,6 @@ public record CallingCheck(String task, List<String> rules) {
     private static CallingCheck of(Method method) {
         Check check = method.getAnnotation(Check.class);
         String ofClass = Optional.<Class<?>>ofNullable(container)
-                .filter(method.getDeclaringClass()::isAssignableFrom)
                 .flatMap(CallingCheck::marking)
                 .or(() -> marking(method.getDeclaringClass()))
                 .map(Checks::value)
@@ -52,7 +62,7 @@ public record CallingCheck(String task, List<String> rules) {
         return new CallingCheck(check.task().isEmpty() ? ofClass : check.task(), List.of(check.rules()));
     }
 
-    private static Optional<Checks> marking(Class<?> type) {
+    static Optional<Checks> marking(Class<?> type) {
         return Optional.ofNullable(type.getAnnotation(Checks.class))
                 .or(() -> Optional.ofNullable(type.getEnclosingClass()).flatMap(CallingCheck::marking));
     }

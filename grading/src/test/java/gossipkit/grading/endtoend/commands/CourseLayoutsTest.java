@@ -29,6 +29,16 @@ class CourseLayoutsTest {
                 @Example
                 @Check(rules = "V1")
                 default void starts() { Scene.start(); }
+
+                @org.junit.jupiter.api.Test
+                @Check(rules = "V1")
+                default void startsUnderJupiter() { Scene.start(); }
+            }
+
+            abstract class OfGroup {
+                @Example
+                @Check(rules = "V1")
+                void starts() { Scene.start(); }
             }
 
             @Checks("bootstrap")
@@ -42,6 +52,9 @@ class CourseLayoutsTest {
                     @Check(rules = "V1")
                     void starts() { Scene.start(); }
                 }
+
+                @Group
+                class Inheriting extends OfGroup {}
             }
             """;
 

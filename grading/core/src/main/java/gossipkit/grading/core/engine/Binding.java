@@ -16,6 +16,13 @@ import java.lang.reflect.Proxy;
 /** Puts a subject where the checks find it. */
 public final class Binding implements Subject.Maker {
 
+    static {
+        // A platform's package has AssertJ only if its checks use it.
+        if (Binding.class.getResource("/org/assertj/core/api/AbstractAssert.class") != null) {
+            LegibleRepresentation.install();
+        }
+    }
+
     private final LoadedSubject subject;
     private final RunRecorder recorder;
     private final CallSample sample;

@@ -62,7 +62,7 @@ final class Counterexample {
     private static String text(Object value) {
         try {
             return Harmless.line(TestFailure.text(Legible.line(Legible.value(value)), ""), VALUE_CHARS_MAX);
-        } catch (RuntimeException unprintable) {
+        } catch (RuntimeException | StackOverflowError unprintable) {
             // A bug in the check author's toString must not change the outcome of the check.
             return "(its toString threw " + unprintable.getClass().getSimpleName() + ")";
         }

@@ -12,6 +12,7 @@ import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.grading.remote.testrunner.TestLoader;
+import gossipkit.tests.CallingCheck;
 import gossipkit.tests.RunState;
 import gossipkit.tests.Subject;
 import java.io.IOException;
@@ -105,10 +106,12 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
+        CallingCheck.setContainer(check.type());
         try {
             killSwitch.watch(() -> stopwatch.timed(this::launch), stopwatch);
         } finally {
             current = null;
+            CallingCheck.setContainer(null);
         }
         subject.endRun();
         if (binding.objects().freedTooEarly()) {
@@ -183,7 +186,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     private String occasionOf(TestIdentifier test) {
         if (test.isTest()
                 && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#")) {
-            return "in the case " + test.getDisplayName();
+            return "in the case " + test.getDisplayName().replaceAll("=(?=, |$)", "=\"\"");
         }
         return check.isOfJqwik() && shown.isPresent() && GuardedObject.calls() == callsBeforeTry ? OUTSIDE_TRIES : "";
     }

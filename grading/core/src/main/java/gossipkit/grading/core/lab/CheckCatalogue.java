@@ -69,14 +69,23 @@ public final class CheckCatalogue {
     }
 
     /** If several classes use one contract for a task, the id of each use ends with its class. */
-    private static Stream<CheckInfo> withUsesApart(Stream<CheckInfo> found) {
+    private Stream<CheckInfo> withUsesApart(Stream<CheckInfo> found) {
         return found.collect(Collectors.groupingBy(CheckInfo::id)).values().stream()
-                .flatMap(same -> same.stream()
-                        .map(check -> same.size() > 1 && check.source().isInherited()
-                                ? check.renamed("-in-"
-                                        + CheckInfo.kebab(ClassUtils.getShortClassName(check.type())
-                                                .replace('.', '_')))
-                                : check));
+                .flatMap(same -> same.size() == 1 ? same.stream() : namedByClass(same));
+    }
+
+    private Stream<CheckInfo> namedByClass(List<CheckInfo> same) {
+        String id = same.get(0).id();
+        boolean decides = lab.essential().contains(id)
+                || lab.classicMistakes().stream()
+                        .anyMatch(mistake -> mistake.checks().contains(id));
+        if (decides && same.stream().allMatch(check -> check.source().isInherited())) {
+            throw new GraderFault("lab.yaml names the check " + id + ", so only one class of its task may inherit it");
+        }
+        return same.stream().map(check -> {
+            String type = ClassUtils.getShortClassName(check.type()).replace('.', '_');
+            return check.source().isInherited() ? check.renamed("-in-" + CheckInfo.kebab(type)) : check;
+        });
     }
 
     private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {
