@@ -80,7 +80,7 @@ public final class CheckCatalogue {
                 || lab.classicMistakes().stream()
                         .anyMatch(mistake -> mistake.checks().contains(id));
         if (decides && same.stream().allMatch(check -> check.source().isInherited())) {
-            throw new GraderFault("lab.yaml names the check " + id + ", so only one class of its task may inherit it");
+            throw new GraderFault("two checks have the id " + id + ", which lab.yaml names");
         }
         return same.stream().map(check -> {
             String type = ClassUtils.getShortClassName(check.type()).replace('.', '_');
