@@ -48,16 +48,16 @@ public record Authority(Bytes key) {
      * @throws NullPointerException if {@code certificate} is null
      */
     public boolean verify(Certificate certificate) {
-        byte[] right = sign(certificate.group(), certificate.holder(), certificate.serial(), certificate.expires());
+        byte[] expected = sign(certificate.group(), certificate.holder(), certificate.serial(), certificate.expires());
         // The comparison takes constant time, so a forger cannot learn how much of a guess is correct.
-        return MessageDigest.isEqual(right, certificate.signature().toArray());
+        return MessageDigest.isEqual(expected, certificate.signature().toArray());
     }
 
     private byte[] sign(String group, Address holder, long serial, Instant expires) {
         int textBytes = Character.BYTES * (group.length() + holder.host().length());
         ByteBuffer fields = ByteBuffer.allocate(textBytes + NUMBERS_BYTES);
-        put(fields, group);
-        put(fields, holder.host());
+        putText(fields, group);
+        putText(fields, holder.host());
         fields.putInt(holder.port()).putLong(serial);
         fields.putLong(expires.getEpochSecond()).putInt(expires.getNano());
         try {
@@ -70,7 +70,7 @@ public record Authority(Bytes key) {
     }
 
     /** Writes chars, because UTF-8 gives the same bytes for different malformed texts. */
-    private static void put(ByteBuffer fields, String text) {
+    private static void putText(ByteBuffer fields, String text) {
         fields.putInt(text.length());
         for (char next : text.toCharArray()) {
             fields.putChar(next);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param name tells this group's certificates from those of other groups; not blank
  * @param members n different addresses; copied, unmodifiable
  * @param faults f: how many members may lie or stop. Too high: more members have to answer before anything is
- *     delivered. Too low: one liar more can split the group.
+ *     delivered. Too low: one extra liar can split the group.
  * @param maxBroadcasts how many broadcasts each member may make. Too high: liars can fill the memory of the others.
  *     Too low: the host soon has to form a new group.
  * @param maxPayload the size of the largest payload, in bytes

@@ -13,11 +13,7 @@ import java.util.List;
  */
 public interface Quorum {
 
-    /**
-     * The application of this member has something to tell the group (B1, B2).
-     *
-     * @param payload may be empty
-     */
+    /** The application of this member has a payload, which may be empty, for the group (rules B1, B2). */
     List<QuorumAction> broadcast(Bytes payload);
 
     /**
@@ -28,10 +24,6 @@ public interface Quorum {
      */
     List<QuorumAction> handleMessage(Address from, QuorumMessage message);
 
-    /**
-     * The authority has withdrawn a certificate (A3).
-     *
-     * @param serial of that certificate; this member may not have seen it yet
-     */
+    /** The authority has withdrawn the certificate with this serial (rule A3). This member may not have seen it yet. */
     void revoke(long serial);
 }

@@ -8,12 +8,7 @@ import java.util.Objects;
 /** What a member asks its host to do. The member itself does no input or output: it returns actions. */
 public sealed interface QuorumAction {
 
-    /**
-     * Send a message. It arrives after any delay, in any order, and maybe twice.
-     *
-     * @param to the receiver, which may be the sender itself
-     * @param message what to send
-     */
+    /** Send a message, maybe to this member itself. It arrives after any delay, in any order, and maybe twice. */
     record Send(Address to, QuorumMessage message) implements QuorumAction, Outgoing {
         /** @throws NullPointerException if anything is null */
         public Send {
@@ -22,12 +17,7 @@ public sealed interface QuorumAction {
         }
     }
 
-    /**
-     * Tell the application the result of a broadcast. That cannot be taken back.
-     *
-     * @param slot which broadcast it is
-     * @param payload what the group has agreed on
-     */
+    /** Tell the application the payload that the group has agreed on for a slot. That cannot be taken back. */
     record Deliver(Slot slot, Bytes payload) implements QuorumAction {
         /** @throws NullPointerException if anything is null */
         public Deliver {

@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param kind which step of the broadcast it is
  * @param slot which broadcast it is about
  * @param payload what is broadcast; may be empty
- * @param certificate that of the sender, who often is not the slot's origin
+ * @param certificate the sender's certificate. The sender is often not the slot's origin
  */
 public record QuorumMessage(Kind kind, Slot slot, Bytes payload, Certificate certificate) {
 

@@ -3,12 +3,7 @@ package gossipkit.quorum;
 import gossipkit.net.Address;
 import java.util.Objects;
 
-/**
- * The name of one broadcast. A liar can write any address and any number into it.
- *
- * @param origin who broadcasts
- * @param number which of the origin's broadcasts it is
- */
+/** Names one broadcast by its origin and its number there. A liar can write any address and any number into it. */
 public record Slot(Address origin, long number) {
 
     /** @throws NullPointerException if {@code origin} is null */

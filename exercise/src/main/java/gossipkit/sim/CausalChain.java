@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class CausalChain {
 
     /** One large input may cause any number of events. Only branches that go on for longer than this are counted. */
-    private static final int FREE_LENGTH = 4;
+    private static final int UNCOUNTED_LENGTH = 4;
 
     /** The number of pending timers and messages, shared by all chains that start at the same call. */
     private final AtomicLong waiting;
@@ -27,7 +27,7 @@ public final class CausalChain {
      *
      * @param members the cluster size. A message may pass through all members, and each may have two messages in flight
      *     to each other member
-     * @param backlog how many things a member may have to work off, each with timers and a message of its own
+     * @param backlog how many queued jobs a member may have, each with timers and a message of its own
      * @param realDelayMillis a timer with a shorter delay does not count as a wait
      */
     public record Limits(int members, long backlog, int realDelayMillis) {
@@ -44,7 +44,7 @@ public final class CausalChain {
             return MARGIN + 2 * backlog;
         }
 
-        /** How often timers fire in that time, if each member has one that sets itself again as fast as it may. */
+        /** How many timers fire in {@code millis}, if each member keeps one going with the shortest real delay. */
         long idleTimers(long millis) {
             return members * (millis / Math.max(1, realDelayMillis));
         }
@@ -58,7 +58,7 @@ public final class CausalChain {
         }
     }
 
-    /** Starts a chain. */
+    /** Starts a chain at a tick or at a call of the application. */
     public CausalChain() {
         this(new AtomicLong(), 0, 0, 0);
     }
@@ -83,7 +83,7 @@ public final class CausalChain {
     }
 
     private CausalChain extended(int newShortTimers, int newMessages) {
-        if (length >= FREE_LENGTH) {
+        if (length >= UNCOUNTED_LENGTH) {
             waiting.incrementAndGet();
         }
         return new CausalChain(waiting, length + 1, newShortTimers, newMessages);
@@ -91,7 +91,7 @@ public final class CausalChain {
 
     /** Stops counting the chain's last timer or message as pending. */
     void endWait() {
-        if (length > FREE_LENGTH) {
+        if (length > UNCOUNTED_LENGTH) {
             waiting.decrementAndGet();
         }
     }
@@ -105,16 +105,17 @@ public final class CausalChain {
     public void proceed(Limits limits, Supplier<String> call) {
         if (shortTimers > limits.shortTimers()) {
             String each = "each caused by the one before, with a delay below " + limits.realDelayMillis() + " ms";
-            throw stopped(shortTimers + " timers in a row, " + each, call);
+            throw loopError(shortTimers + " timers in a row, " + each, call);
         } else if (messages > limits.messages()) {
-            throw stopped(messages + " messages in a row, each in answer to the one before", call);
+            throw loopError(messages + " messages in a row, each in answer to the one before", call);
         } else if (waiting.get() > limits.waiting()) {
-            throw stopped("over " + limits.waiting() + " waiting timers or messages that all stem from one call", call);
+            throw loopError(
+                    "over " + limits.waiting() + " waiting timers or messages that all stem from one call", call);
         }
         endWait();
     }
 
-    private static BudgetExhausted stopped(String loop, Supplier<String> call) {
+    private static BudgetExhausted loopError(String loop, Supplier<String> call) {
         return new BudgetExhausted(loop + "; the run was stopped before " + call.get());
     }
 }

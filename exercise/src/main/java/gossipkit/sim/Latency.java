@@ -13,8 +13,8 @@ record Latency(long minMillis, long span) {
         return new Latency(Millis.roundedUp(min), Millis.roundedUp(max) - Millis.roundedUp(min) + 1);
     }
 
-    /** Maps a random number to a delay, as {@code nextLong(bound)} does. An unused draw then costs no division. */
-    long millis(long draw) {
-        return minMillis + (Long.bitCount(span) == 1 ? draw & span - 1 : (draw >>> 1) % span);
+    /** Maps a random number to a delay, as {@code nextLong(bound)} does. Unused numbers need no division. */
+    long millis(long random) {
+        return minMillis + (Long.bitCount(span) == 1 ? random & span - 1 : (random >>> 1) % span);
     }
 }

@@ -60,11 +60,7 @@ public record Sites(List<Site> all, Duration latencyMin, Duration latencyMax, do
         return all.stream().mapToInt(Site::size).sum();
     }
 
-    /**
-     * The site of a member.
-     *
-     * @throws IllegalArgumentException if there is no such member
-     */
+    /** The site of a member. Throws {@link IllegalArgumentException} if there is no such member. */
     public Site of(int node) {
         for (Site site : all) {
             if (site.has(node)) {

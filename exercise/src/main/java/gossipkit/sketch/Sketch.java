@@ -22,7 +22,7 @@ public interface Sketch {
     Filter filter();
 
     /**
-     * The shape that suits so many items (S1, S2). The settings play no part.
+     * The shape that suits this number of items (S1, S2). The settings play no part.
      *
      * @param items how many items the filter will hold; not negative
      * @param rate the share of false positives that is wanted, from 1e-9 to 0.5

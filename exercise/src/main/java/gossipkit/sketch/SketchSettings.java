@@ -7,7 +7,7 @@ import java.util.Objects;
  *
  * @param shape the size of the filter. Too few bits give many false positives; too many waste bandwidth
  * @param salt goes into every hash for the filter and the registers; any number will do
- * @param precision p, from 4 to 16: there are 2^p registers. Two more halve the error of the estimate, and take four
+ * @param precision p, from 4 to 16: there are 2^p registers. Raising p by 2 halves the error, and takes four
  *     times the bytes
  */
 public record SketchSettings(Shape shape, long salt, int precision) {

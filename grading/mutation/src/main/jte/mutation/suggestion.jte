@@ -19,7 +19,7 @@
 <table class="answers">
 <thead><tr><th scope="col">Who</th><th scope="col">Answer</th></tr></thead>
 <tbody>
-<tr><th scope="row"><strong>the reference@if(!test.submissions().isEmpty()), and ${test.agreeing()} of ${test.submissions().size()} submissions@endif</strong></th><td class="quoted mono">${Legible.line(test.expected())}</td></tr>
+<tr><th scope="row"><strong>the reference@if(!test.submissions().isEmpty()), and ${test.passingSubmissionCount()} of ${test.submissions().size()} submissions@endif</strong></th><td class="quoted mono">${Legible.line(test.expected())}</td></tr>
 @for(var group : test.groups())
 <tr><th scope="row">${group.names().size()} of ${test.submissions().size()} submissions: <span class="soft">${String.join(", ", group.names())}</span></th><td class="quoted mono">${group.answer()}</td></tr>
 @endfor

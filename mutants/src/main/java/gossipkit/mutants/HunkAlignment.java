@@ -14,24 +14,25 @@ final class HunkAlignment {
 
     private final List<String> lines;
     private final List<String> file;
-    private final int[][] forward;
-    private final int[][] backward;
+    private final int[][] prefixCosts;
+    private final int[][] suffixCosts;
     private final int leastCost;
 
     /** @param lostLineCost the cost of a line that is changed or gone; a new line costs 1 */
     HunkAlignment(List<String> lines, List<String> file, int lostLineCost) {
         this.lines = lines;
         this.file = file;
-        forward = costs(lines, file, lostLineCost);
-        backward = costs(reversed(lines), reversed(file), lostLineCost);
-        leastCost = Arrays.stream(forward[lines.size()]).min().orElseThrow();
+        prefixCosts = costs(lines, file, lostLineCost);
+        suffixCosts = costs(reversed(lines), reversed(file), lostLineCost);
+        leastCost = Arrays.stream(prefixCosts[lines.size()]).min().orElseThrow();
     }
 
     /** The indexes in the file at which a best match has the hunk's lines {@code from} to {@code to} unchanged. */
     List<Integer> places(int from, int to) {
         int size = to - from;
-        return IntStream.rangeClosed(0, file.size() - size)
-                .filter(at -> forward[from][at] + backward[lines.size() - to][file.size() - at - size] == leastCost)
+        int lastStart = file.size() - size;
+        return IntStream.rangeClosed(0, lastStart)
+                .filter(at -> prefixCosts[from][at] + suffixCosts[lines.size() - to][lastStart - at] == leastCost)
                 .filter(at -> file.subList(at, at + size).equals(lines.subList(from, to)))
                 .boxed()
                 .toList();
@@ -40,7 +41,7 @@ final class HunkAlignment {
     /** Whether two best matches lie too far apart to be the same place. */
     boolean isAmbiguous() {
         int[] ends = IntStream.rangeClosed(0, file.size())
-                .filter(end -> forward[lines.size()][end] == leastCost)
+                .filter(end -> prefixCosts[lines.size()][end] == leastCost)
                 .toArray();
         return ends[ends.length - 1] - ends[0] > leastCost + 1;
     }

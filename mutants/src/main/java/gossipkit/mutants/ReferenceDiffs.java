@@ -67,7 +67,7 @@ public final class ReferenceDiffs {
         }
     }
 
-    /** Returns the sources after the diff, unless it needs repair by hand. */
+    /** Refits one diff, and returns the sources with it applied. Empty if the diff needs repair by hand. */
     private Optional<SortedMap<String, String>> refresh(Path diff, SortedMap<String, String> sources)
             throws IOException {
         String old = TextFile.contentOf(diff);
@@ -91,15 +91,15 @@ public final class ReferenceDiffs {
         try {
             apply(diff, sources);
             return diff;
-        } catch (BrokenMutant misfit) {
+        } catch (BrokenMutant doesNotApply) {
             return new Refit(diff, sources).checkedText();
         }
     }
 
     private List<Path> diffsIn(String folder) throws IOException {
-        Path ofLab = kit.root().resolve(folder).resolve(lab.id());
-        return Files.isDirectory(ofLab)
-                ? PathOrder.list(ofLab, file -> file.toString().endsWith(MutantCatalogue.EXTENSION))
+        Path labFolder = kit.root().resolve(folder).resolve(lab.id());
+        return Files.isDirectory(labFolder)
+                ? PathOrder.list(labFolder, file -> file.toString().endsWith(MutantCatalogue.EXTENSION))
                 : List.of();
     }
 

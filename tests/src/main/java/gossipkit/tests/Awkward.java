@@ -48,7 +48,7 @@ public final class Awkward {
     /** How much higher the numbers joined to "a" must be than those joined to the other names, for a collision. */
     public static final int RUNNING_TOGETHER_LEAD = 10;
 
-    /** Around the limits of cached boxes, of short, of int, and of the whole numbers that a double holds. */
+    /** Numbers around the limits of the Long cache, of short, of int, and of the integers that a double holds. */
     public static final List<Long> NUMBERS = List.of(
             9L,
             127L,

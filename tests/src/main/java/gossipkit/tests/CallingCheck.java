@@ -9,9 +9,8 @@ import org.apiguardian.api.API;
 
 /**
  * The task and rules in the {@link Check} annotation of the running check. They are read from the stack, because a
- * replay calls a check without a test engine, and so without hooks.
- *
- * @param task the id of its task; empty if neither the method nor a class around it names one
+ * replay calls a check without a test engine, and so without hooks. The task id is empty if neither the method nor a
+ * class around it names one.
  */
 @API(status = API.Status.INTERNAL)
 public record CallingCheck(String task, List<String> rules) {
@@ -40,8 +39,8 @@ public record CallingCheck(String task, List<String> rules) {
 
     /** The file and line of the nearest caller in a class that is marked {@link Checks}. */
     public static Optional<String> place() {
-        return STACK.walk(frames -> frames.filter(
-                                frame -> marking(frame.getDeclaringClass()).isPresent())
+        return STACK.walk(frames -> frames.filter(frame ->
+                                checksAnnotationOf(frame.getDeclaringClass()).isPresent())
                         .findFirst())
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
     }
@@ -54,16 +53,16 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static CallingCheck of(Method method) {
         Check check = method.getAnnotation(Check.class);
-        String ofClass = Optional.<Class<?>>ofNullable(container)
-                .flatMap(CallingCheck::marking)
-                .or(() -> marking(method.getDeclaringClass()))
+        String taskOfClass = Optional.<Class<?>>ofNullable(container)
+                .flatMap(CallingCheck::checksAnnotationOf)
+                .or(() -> checksAnnotationOf(method.getDeclaringClass()))
                 .map(Checks::value)
                 .orElse("");
-        return new CallingCheck(check.task().isEmpty() ? ofClass : check.task(), List.of(check.rules()));
+        return new CallingCheck(check.task().isEmpty() ? taskOfClass : check.task(), List.of(check.rules()));
     }
 
-    static Optional<Checks> marking(Class<?> type) {
+    static Optional<Checks> checksAnnotationOf(Class<?> type) {
         return Optional.ofNullable(type.getAnnotation(Checks.class))
-                .or(() -> Optional.ofNullable(type.getEnclosingClass()).flatMap(CallingCheck::marking));
+                .or(() -> Optional.ofNullable(type.getEnclosingClass()).flatMap(CallingCheck::checksAnnotationOf));
     }
 }

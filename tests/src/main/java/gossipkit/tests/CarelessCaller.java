@@ -23,11 +23,11 @@ import org.junit.platform.commons.support.ReflectionSupport;
 public final class CarelessCaller {
 
     /** Thread-local, because a run that hangs is abandoned with its thread and must not affect later runs. */
-    private static final ThreadLocal<CarelessCaller> ACTING = new ThreadLocal<>();
+    private static final ThreadLocal<CarelessCaller> ACTIVE = new ThreadLocal<>();
 
     private final List<Call> recorded = new ArrayList<>();
     private Set<Habit> habits = Set.of();
-    private int borrowed;
+    private int reusedCallCount;
 
     enum Habit {
         /** Precedes each call that has arguments with calls in which some or all arguments are null. */
@@ -61,18 +61,18 @@ public final class CarelessCaller {
     /** Plays a run with the chosen habits. The first run has none, and records calls for later runs to reuse. */
     <T> T acting(Set<Habit> chosen, Supplier<T> run) {
         habits = chosen;
-        borrowed = 0;
-        ACTING.set(this);
+        reusedCallCount = 0;
+        ACTIVE.set(this);
         try {
             return run.get();
         } finally {
-            ACTING.remove();
+            ACTIVE.remove();
         }
     }
 
     /** Wraps the object in the proxy if a careless caller is active on this thread. */
     static <T> T inFrontOf(T object, Class<T> type) {
-        CarelessCaller caller = ACTING.get();
+        CarelessCaller caller = ACTIVE.get();
         return caller == null
                 ? object
                 : type.cast(
@@ -93,10 +93,10 @@ public final class CarelessCaller {
             if (arguments != null && method.getDeclaringClass() != Object.class) {
                 if (habits.isEmpty()) {
                     recorded.add(new Call(method, arguments));
-                } else if (habits.contains(Habit.PASSES_NULL) && borrowed < recorded.size()) {
-                    // With the arguments of the call that follows, most changes would be made anyway.
-                    borrowed++;
-                    passNull(recorded.get(recorded.size() - borrowed));
+                } else if (habits.contains(Habit.PASSES_NULL) && reusedCallCount < recorded.size()) {
+                    // Reuses a call from the end of the run: the next call would mask damage by its own arguments.
+                    reusedCallCount++;
+                    passNull(recorded.get(recorded.size() - reusedCallCount));
                 }
             }
             Object result = ReflectionSupport.invokeMethod(method, object, arguments);
@@ -104,10 +104,10 @@ public final class CarelessCaller {
         }
 
         private void passNull(Call call) {
-            for (int bits = 1; bits < 1 << call.arguments().length; bits++) {
+            for (int nullMask = 1; nullMask < 1 << call.arguments().length; nullMask++) {
                 Object[] arguments = call.arguments().clone();
                 for (int index = 0; index < arguments.length; index++) {
-                    arguments[index] = (bits >> index & 1) == 1 ? null : arguments[index];
+                    arguments[index] = (nullMask >> index & 1) == 1 ? null : arguments[index];
                 }
                 if (!Demands.refuses(() -> ReflectionSupport.invokeMethod(call.method(), object, arguments))) {
                     String text = Stream.of(arguments).map(String::valueOf).collect(Collectors.joining(", "));

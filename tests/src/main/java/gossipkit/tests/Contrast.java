@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 public final class Contrast {
 
     /** Of larger collections only the elements that differ are printed: a report would cut them off. */
-    private static final int WHOLE_MAX = 10;
+    private static final int PRINTED_IN_FULL_MAX = 10;
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w.:-]+");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:-]+");
 
     private Contrast() {}
 
@@ -41,17 +41,17 @@ public final class Contrast {
         }
         List<String> all = elements(value);
         List<String> others = elements(other);
-        if (Math.max(all.size(), others.size()) <= WHOLE_MAX) {
+        if (Math.max(all.size(), others.size()) <= PRINTED_IN_FULL_MAX) {
             return enclosed(value, all);
         }
-        List<String> own = new ArrayList<>(all);
-        others.forEach(own::remove);
-        if (own.isEmpty() && all.size() == others.size() && !all.equals(others)) {
+        List<String> unshared = new ArrayList<>(all);
+        others.forEach(unshared::remove);
+        if (unshared.isEmpty() && all.size() == others.size() && !all.equals(others)) {
             int place = Arrays.mismatch(all.toArray(), others.toArray());
             return all.get(place) + " at index " + place;
         }
-        int rest = all.size() - own.size();
-        return enclosed(value, own) + (rest == 0 ? "" : " and the " + rest + " that both have");
+        int sharedCount = all.size() - unshared.size();
+        return enclosed(value, unshared) + (sharedCount == 0 ? "" : " and the " + sharedCount + " that both have");
     }
 
     private static String enclosed(Object collection, List<String> elements) {
@@ -72,7 +72,7 @@ public final class Contrast {
 
     /** Quotes a string that could be overlooked, or mistaken for two elements or for null. */
     public static String element(Object element) {
-        return element instanceof String text && (!PLAIN.matcher(text).matches() || text.equals("null"))
+        return element instanceof String text && (!NEEDS_NO_QUOTES.matcher(text).matches() || text.equals("null"))
                 ? '"' + text + '"'
                 : String.valueOf(element).isEmpty() ? "(empty)" : String.valueOf(element);
     }

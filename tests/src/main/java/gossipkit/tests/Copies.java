@@ -102,7 +102,7 @@ public final class Copies {
 
     private record RecordShape(Constructor<?> constructor, List<Method> accessors) {
 
-        /** The constructor and the accessors are public. This only saves the access check of each call. */
+        /** The constructor and accessors are public already. {@code setAccessible} only makes their calls faster. */
         RecordShape {
             constructor.setAccessible(true);
             accessors.forEach(accessor -> accessor.setAccessible(true));

@@ -42,12 +42,11 @@ public final class Draw {
         return choices[below(choices.length)];
     }
 
-    /** Draws one of the choices. */
     public <T> T of(List<T> choices) {
         return choices.get(below(choices.size()));
     }
 
-    /** Returns the choices, each repeated 1, 2 or 5 times, so that each script favours different ones. */
+    /** Returns the choices, each repeated 1, 2 or 5 times at random, so that each script favours different ones. */
     public <T> List<T> mix(List<T> choices) {
         List<T> mix = new ArrayList<>();
         choices.forEach(choice -> mix.addAll(Collections.nCopies(of(1, 1, 2, 5), choice)));

@@ -16,11 +16,11 @@ public final class Forward {
     }
 
     /**
-     * Makes one call, and throws what it throws, even a checked exception.
+     * Passes one call on to the subject, and rethrows what it throws, even a checked exception.
      *
      * @param target the stand-in object, also in a constructor; null in a static method
-     * @param signature such as {@code put(java.lang.Object,int)}; a constructor is called {@code new}, and the type of the
-     *     class itself {@code this}
+     * @param signature such as {@code put(java.lang.Object,int)}. In it, {@code new} is the name of a constructor, and
+     *     {@code this} is the stand-in's own type
      */
     public static Object call(Class<?> standIn, Object target, String signature, Object[] arguments) {
         if (!(RunState.current().maker() instanceof Receiver receiver)) {

@@ -9,10 +9,7 @@ public final class GuaranteeBroken extends AssertionError {
 
     private final String about;
 
-    /**
-     * @param found what happened, in a plain sentence
-     * @param about the member that a replay's diagram focuses on, or null
-     */
+    /** {@code found} says in a plain sentence what happened. See {@link #about()} for {@code about}, or pass null. */
     public GuaranteeBroken(String found, String about) {
         super(found);
         this.about = about;

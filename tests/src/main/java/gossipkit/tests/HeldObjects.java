@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /** Counts the objects that are reachable from an object under test, for the rules that limit memory. */
 public final class HeldObjects {
 
-    /** The grader answers this call itself, wherever the object runs. */
+    /** A call that the grader's proxy answers itself, in whichever process the object lives. */
     private interface Request {
         long countHeldObjects();
     }
@@ -18,10 +18,8 @@ public final class HeldObjects {
     private HeldObjects() {}
 
     /**
-     * Returns the number of objects reachable from {@code made}; empty outside the grader. Compare two counts, such as
-     * after a short and a long run: a single count depends on the submission's data structures.
-     *
-     * @param made what {@link Subject#make} has returned
+     * Counts the objects reachable from a result of {@link Subject#make}; empty outside the grader. Compare two counts,
+     * such as after a short and a long run: a single count depends on the submission's data structures.
      */
     public static OptionalLong of(Object made) {
         if (!Subject.isInGrader()) {
@@ -37,11 +35,10 @@ public final class HeldObjects {
     }
 
     /**
-     * Demands that a member's object count has not grown too much. Does nothing if a count is missing.
+     * Throws {@link RuleBroken} if a member's object count has grown by {@code growthLimit} or more. Does nothing if a
+     * count is missing.
      *
-     * @param growthLimit the smallest growth that fails
      * @param between what happened between the counts, as the end of a sentence that begins with "before"
-     * @throws RuleBroken if the count has grown by {@code growthLimit} or more
      */
     public static void demandBounded(
             String rule, String member, OptionalLong before, OptionalLong after, long growthLimit, String between) {

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 /**
  * A member's actual state and the state that the lab's model expects. A report shows both in a table under a failure.
  *
- * @param member the member's name
  * @param held the actual entries as short texts, by name; empty if the member's state cannot be read
  * @param expected the expected entries as short texts, by name; empty if the check uses no model
  * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of an entry or timer
@@ -38,9 +37,8 @@ public record Holdings(
     }
 
     /**
-     * Registers the state to show if the check fails. The next offer, or the start of another run, cancels it.
-     *
-     * @param holdings is called only after a failure, and may call the member
+     * Registers the state to show if the check fails. The next offer, or the start of another run, cancels it. The
+     * supplier runs only after a failure, and may call the member.
      */
     public static void offer(Supplier<Holdings> holdings) {
         RunState.current().offer(holdings);

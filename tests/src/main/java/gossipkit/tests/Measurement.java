@@ -6,7 +6,6 @@ import java.util.Optional;
  * A number counted over a whole run, by which a guarantee is judged. A report compares it with a correct solution's.
  *
  * @param what what was counted, and in which run: {@code false suspicions among 8 members in 40 s}
- * @param value how many there were
  * @param about the member that a replay's diagram focuses on
  */
 public record Measurement(String what, long value, Optional<String> about) {
@@ -27,23 +26,17 @@ public record Measurement(String what, long value, Optional<String> about) {
         }
     }
 
-    /**
-     * @param ofCorrectClass what correct classes reach in this run: {@code about 8}
-     * @throws GuaranteeBroken if the value is above the limit
-     */
-    public void demandAtMost(long limit, String ofCorrectClass) {
+    /** Throws {@link GuaranteeBroken} above the limit. {@code usualValue} is what correct code gets: "about 8". */
+    public void demandAtMost(long limit, String usualValue) {
         if (value > limit) {
-            throw broken(ofCorrectClass + "; allowed: at most " + limit);
+            throw broken(usualValue + "; allowed: at most " + limit);
         }
     }
 
-    /**
-     * @param ofCorrectClass what correct classes reach in this run: {@code about 8}
-     * @throws GuaranteeBroken if the value is below the limit
-     */
-    public void demandAtLeast(long limit, String ofCorrectClass) {
+    /** Throws {@link GuaranteeBroken} below the limit. {@code usualValue} is what correct code gets: "about 8". */
+    public void demandAtLeast(long limit, String usualValue) {
         if (value < limit) {
-            throw broken(ofCorrectClass + "; needed: at least " + limit);
+            throw broken(usualValue + "; needed: at least " + limit);
         }
     }
 

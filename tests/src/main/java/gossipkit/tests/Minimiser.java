@@ -11,10 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Shrinks a failing history by delta debugging, until no step can be removed or simplified without losing the failure.
- * Reports show the result.
- *
- * @param <T> the type of the steps
+ * Shrinks a failing history for the report, by delta debugging, until no step (of type {@code T}) can be removed or
+ * simplified without losing the failure.
  */
 public final class Minimiser<T> {
 
@@ -25,14 +23,10 @@ public final class Minimiser<T> {
     private final Predicate<List<T>> fails;
     private final BooleanSupplier exhausted;
     private final Set<List<T>> tried = new HashSet<>();
-    private final Set<T> neededWhole = new HashSet<>();
+    private final Set<T> keptWhole = new HashSet<>();
     private List<T> steps;
 
-    /**
-     * The shortest history that was found.
-     *
-     * @param awkward descriptions of the edge-case values that the failure is known to need
-     */
+    /** The shortest history found, and descriptions of the edge-case values that its failure is known to need. */
     public record Result(List<?> steps, List<String> awkward) {}
 
     private Minimiser(
@@ -68,7 +62,7 @@ public final class Minimiser<T> {
         do {
             before = steps;
             dropSteps();
-            tameAllSteps();
+            simplifyAllStepsAtOnce();
             simplifySteps();
             if (steps.equals(before)) {
                 splitOneStep();
@@ -86,20 +80,20 @@ public final class Minimiser<T> {
     private void dropSteps() {
         for (int size = Integer.highestOneBit(steps.size()); size > 0; size /= 2) {
             for (int end = steps.size(); end > 0 && !exhausted.getAsBoolean(); end -= size) {
-                accept(replaced(Math.max(0, end - size), end, List.of()));
+                adoptIfFails(replaced(Math.max(0, end - size), end, List.of()));
             }
         }
-        // A step and the one that undoes it can only go together.
+        // Also tries adjacent pairs: a step and the step that undoes it can only be removed together.
         int pairEnd = steps.size();
         while (pairEnd > 1 && !exhausted.getAsBoolean()) {
-            pairEnd -= accept(replaced(pairEnd - 2, pairEnd, List.of())) ? 2 : 1;
+            pairEnd -= adoptIfFails(replaced(pairEnd - 2, pairEnd, List.of())) ? 2 : 1;
         }
     }
 
-    private void tameAllSteps() {
+    private void simplifyAllStepsAtOnce() {
         for (int index = 0; index < steps.size() && !exhausted.getAsBoolean(); index++) {
             for (UnaryOperator<T> taming : forms.apply(steps.get(index)).tamings()) {
-                if (accept(steps.stream().map(taming).toList())) {
+                if (adoptIfFails(steps.stream().map(taming).toList())) {
                     break;
                 }
             }
@@ -117,7 +111,7 @@ public final class Minimiser<T> {
 
     private boolean simplify(int index) {
         for (T simpler : forms.apply(steps.get(index)).simpler()) {
-            if (accept(replaced(index, index + 1, List.of(simpler)))) {
+            if (adoptIfFails(replaced(index, index + 1, List.of(simpler)))) {
                 return true;
             }
         }
@@ -130,12 +124,12 @@ public final class Minimiser<T> {
         for (int index = 0; index < whole.size(); index++) {
             T step = whole.get(index);
             List<T> parts = forms.apply(step).parts();
-            if (!parts.isEmpty() && !neededWhole.contains(step) && accept(replaced(index, index + 1, parts))) {
+            if (!parts.isEmpty() && !keptWhole.contains(step) && adoptIfFails(replaced(index, index + 1, parts))) {
                 dropSteps();
                 if (steps.size() - whole.size() < PARTS_MAX) {
                     return;
                 }
-                neededWhole.add(step);
+                keptWhole.add(step);
                 steps = whole;
             }
         }
@@ -148,8 +142,8 @@ public final class Minimiser<T> {
         return List.copyOf(changed);
     }
 
-    /** Adopts the candidate if it still fails. No history is played twice, so simplifications cannot loop. */
-    private boolean accept(List<T> candidate) {
+    /** No history is played twice, so simplifications cannot loop. */
+    private boolean adoptIfFails(List<T> candidate) {
         if (candidate.equals(steps) || exhausted.getAsBoolean() || !tried.add(candidate) || !fails.test(candidate)) {
             return false;
         }

@@ -28,28 +28,25 @@ public final class Referee {
 
     private final IntPredicate tasks;
     private final Set<String> rules;
-    private final int gap;
+    private final int inspectionInterval;
     private final Set<Integer> blamed = new HashSet<>();
     private final List<Finding> deferred = new ArrayList<>();
     private int sceneTask = NO_SCENE;
     private Listener listener;
-    private boolean lost;
+    private boolean lostTrack;
     private RuleBroken thrown;
-    private int playing;
+    private int currentTask;
     private boolean looks = true;
 
-    /**
-     * @param tasks selects the tasks whose findings fail the check
-     * @param gap the number of steps between two inspections of the members' state
-     */
-    Referee(IntPredicate tasks, int gap) {
-        this(tasks, Set.of(), gap);
+    /** Fails the check for findings of the given tasks. The inspection interval counts the steps of a history. */
+    Referee(IntPredicate tasks, int inspectionInterval) {
+        this(tasks, Set.of(), inspectionInterval);
     }
 
-    private Referee(IntPredicate tasks, Set<String> rules, int gap) {
+    private Referee(IntPredicate tasks, Set<String> rules, int inspectionInterval) {
         this.tasks = tasks;
         this.rules = rules;
-        this.gap = gap;
+        this.inspectionInterval = inspectionInterval;
     }
 
     /** A referee that fails the check only for the given rules or clauses, whatever their tasks are. */
@@ -59,9 +56,9 @@ public final class Referee {
     }
 
     /**
-     * A referee for a scene (a scripted example test) of the task. The given rules count, unless a later task is
-     * blamed, and so does each {@link #stop} of this or an earlier task. The learner need not have begun a later task,
-     * so after its {@code stop} the scene goes on, and the referee {@linkplain #isLost is lost}.
+     * A referee for a scene (a scripted example test) of the task. A {@link #note} fails the check if it names one of
+     * the rules and blames this task or an earlier one. A {@link #stop} of such a task always fails it. The learner
+     * need not have begun a later task, so its {@code stop} only makes the referee {@linkplain #isLost lose track}.
      */
     public static Referee ofScene(int task, String... rules) {
         NamedRules.report(other -> other <= task, rules);
@@ -70,14 +67,13 @@ public final class Referee {
         return referee;
     }
 
-    /** Gets the findings of a referee that decides nothing. */
     public interface Listener {
 
         /** @param diverged whether the model has lost track of the submission, so that no finding follows */
         void found(int task, RuleBroken broken, boolean diverged);
     }
 
-    /** A referee that passes each finding on, and fails no check by itself. */
+    /** A referee that passes each finding to the listener, and fails no check by itself. */
     public static Referee reportingTo(Listener listener) {
         Referee referee = ofRules();
         referee.listener = listener;
@@ -98,13 +94,13 @@ public final class Referee {
 
     /** Whether the model has lost track of the submission's state, and so can judge nothing more. */
     public boolean isLost() {
-        return lost;
+        return lostTrack;
     }
 
     /** Whether a scene has seen a bug that another check reports, so its own assertions are unreliable. */
     @API(status = API.Status.INTERNAL)
     public boolean hasExcused() {
-        return lost || blamed.stream().anyMatch(task -> task <= sceneTask);
+        return lostTrack || blamed.stream().anyMatch(task -> task <= sceneTask);
     }
 
     /** Whether this referee judges the given clause, or any clause of the given rule. */
@@ -123,7 +119,7 @@ public final class Referee {
 
     public <S> void play(List<S> steps, Consumer<S> player) {
         for (int done = 1; done <= steps.size(); done++) {
-            looks = done % gap == 0 || done == steps.size();
+            looks = done % inspectionInterval == 0 || done == steps.size();
             player.accept(steps.get(done - 1));
         }
     }
@@ -135,7 +131,7 @@ public final class Referee {
 
     /** Sets the task that is blamed if one of the following calls throws. */
     public void begins(int task) {
-        playing = task;
+        currentTask = task;
     }
 
     /** Reports a bug after which the model still knows the submission's state. Throws if the finding counts. */
@@ -145,14 +141,14 @@ public final class Referee {
             throw broken;
         }
         blamed.add(task);
-        if (listener != null && !lost) {
+        if (listener != null && !lostTrack) {
             listener.found(task, broken, false);
         }
     }
 
     /** As {@link #note}, but only at {@link #endCall}, and only if the call has no mistake of an earlier task. */
     public void defer(int task, RuleBroken broken) {
-        if (!lost) {
+        if (!lostTrack) {
             deferred.add(new Finding(task, broken));
         }
     }
@@ -172,13 +168,13 @@ public final class Referee {
     /** Reports a mistake that ends the run: whatever went wrong later could be a consequence of it. */
     public void stop(int task, RuleBroken broken) {
         deferred.clear();
-        if (listener != null && !lost) {
-            lost = true;
+        if (listener != null && !lostTrack) {
+            lostTrack = true;
             listener.found(task, broken, true);
-        } else if (task <= sceneTask && !lost) {
+        } else if (task <= sceneTask && !lostTrack) {
             throw broken;
         } else if (sceneTask != NO_SCENE) {
-            lost = true;
+            lostTrack = true;
             return;
         }
         note(task, broken);
@@ -194,14 +190,12 @@ public final class Referee {
         }
     }
 
-    /** As {@link #note}, if the two differ. */
     public void noteUnlessEqual(int task, String rule, String what, Object expected, Object found) {
         if (!expected.equals(found)) {
             note(task, Contrast.broken(rule, what, expected, found));
         }
     }
 
-    /** As {@link #stop}, if the two differ. */
     public void stopUnlessEqual(int task, String rule, String what, Object expected, Object found) {
         if (!expected.equals(found)) {
             stop(task, Contrast.broken(rule, what, expected, found));
@@ -212,14 +206,14 @@ public final class Referee {
      * As {@link #stop} for the current task, unless the condition holds. Use it where several rules demand one thing.
      *
      * @param expected the end of a sentence that begins with "expected"
-     * @param demanding the rules that demand it. The first one is blamed; by {@link #ofRules}, the first that counts.
+     * @param demanding the rules that demand it. The first is blamed; with {@link #ofRules}, the first of its rules
      */
     public void demand(boolean holds, Supplier<String> expected, Object found, String... demanding) {
         if (!holds) {
             Stream.of(demanding)
                     .filter(rule -> endsRuns() || counts(rule))
                     .findFirst()
-                    .ifPresent(rule -> stop(playing, new RuleBroken(rule, expected.get(), String.valueOf(found))));
+                    .ifPresent(rule -> stop(currentTask, new RuleBroken(rule, expected.get(), String.valueOf(found))));
         }
     }
 
@@ -247,7 +241,7 @@ public final class Referee {
     /** The task to blame for an exception: the current task, or a later one whose TODO was reached. */
     private int taskStoppedBy(Throwable failure) {
         OptionalInt todo = todoOf(failure instanceof ProtocolCrash ? failure.getCause() : failure);
-        return Math.max(playing, todo.orElse(playing));
+        return Math.max(currentTask, todo.orElse(currentTask));
     }
 
     private static final class Stopped extends RuntimeException {

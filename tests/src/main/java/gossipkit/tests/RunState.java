@@ -27,8 +27,8 @@ public final class RunState {
     private Supplier<Holdings> offer;
     private Run offeredIn;
     private Crash lastCrash;
-    private String lastNull;
-    private Error lastLimit;
+    private String lastCallReturningNull;
+    private Error lastLimitError;
     private volatile Throwable firstStop;
 
     private record Crash(Throwable thrown, Supplier<String> call) {}
@@ -70,12 +70,12 @@ public final class RunState {
      */
     public static void withDefaultSeed(Runnable runs) {
         RunState state = current;
-        long ofGrade = state.seed;
-        state.seed = Boolean.getBoolean(ANY_SEED) ? ofGrade : DEFAULT_SEED;
+        long gradeSeed = state.seed;
+        state.seed = Boolean.getBoolean(ANY_SEED) ? gradeSeed : DEFAULT_SEED;
         try {
             runs.run();
         } finally {
-            state.seed = ofGrade;
+            state.seed = gradeSeed;
         }
     }
 
@@ -121,24 +121,24 @@ public final class RunState {
 
     /** Records the error with which a limit has stopped one call of the subject. */
     public void stoppedCall(Error limit) {
-        lastLimit = limit;
+        lastLimitError = limit;
     }
 
     /** Rethrows an {@link Error}, except a stack overflow or a call's limit: those count as plain exceptions. */
     public void requireLikeException(Throwable thrown) {
-        if (thrown instanceof Error error && !(error instanceof StackOverflowError) && error != lastLimit) {
+        if (thrown instanceof Error error && !(error instanceof StackOverflowError) && error != lastLimitError) {
             throw error;
         }
     }
 
     public void returnedNull(String call) {
-        lastNull = call;
+        lastCallReturningNull = call;
     }
 
     /** Returns and clears the latest call that returned null. */
     public Optional<String> takeNull() {
-        Optional<String> call = Optional.ofNullable(lastNull);
-        lastNull = null;
+        Optional<String> call = Optional.ofNullable(lastCallReturningNull);
+        lastCallReturningNull = null;
         return call;
     }
 

@@ -22,24 +22,18 @@ public final class Scripts {
     /** How many of the {@link #TRIES} are large. */
     public static final int LARGE = 4;
 
-    private static final int TAME = 12;
+    private static final int ORDINARY_TRIES = 12;
 
     private Scripts() {}
 
-    /**
-     * Generates one script for each try. All checks of a grade get the same scripts for the same name.
-     *
-     * @param name tells them from other scripts
-     * @param script writes the script for a try
-     */
+    /** Generates one script for each try. All checks of a grade get the same scripts for the same name. */
     public static <T> Arbitrary<List<T>> of(String name, Function<Draw, List<T>> script) {
         return of(name, script, UnaryOperator.identity());
     }
 
     /**
-     * Scripts whose steps are not {@link Simplifiable}. Those of one name are the same in all checks of a grade.
-     *
-     * @param simpler returns a simpler step, or the same one if there is none
+     * As {@link #of(String, Function)}, for steps that are not {@link Simplifiable}. The function {@code simpler}
+     * returns a simpler step, or the same one if there is none.
      */
     public static <T> Arbitrary<List<T>> of(String name, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
         AtomicInteger tries = new AtomicInteger();
@@ -50,16 +44,15 @@ public final class Scripts {
      * The histories for a check with {@link #TRIES} tries: first ordinary ones, in which a simple bug is easy to read,
      * then ones with edge-case values, and last the large ones.
      *
-     * @param name tells them from other scripts
      * @param awkward writes a script with {@link Awkward} values
-     * @param large writes one of {@link #LARGE} scripts in which something is large; the number says which
+     * @param large writes one of {@link #LARGE} scripts in which something is large; {@link Draw#number} says which
      */
     public static <T> Arbitrary<List<T>> growing(
             String name, Arbitrary<List<T>> tame, Function<Draw, List<T>> awkward, Function<Draw, List<T>> large) {
         AtomicInteger tries = new AtomicInteger();
         return Arbitraries.fromGenerator(random -> {
             int number = tries.getAndIncrement();
-            if (number < TAME) {
+            if (number < ORDINARY_TRIES) {
                 return tame.generator(TRIES).next(random);
             }
             return number < TRIES - LARGE

@@ -25,7 +25,7 @@ public final class SeedHook implements AroundPropertyHook {
             context.attributes().setSeed(Long.toString(Subject.seedFor(name)));
         }
         PropertyExecutionResult result =
-                CallingCheck.marking(context.containerClass()).isPresent()
+                CallingCheck.checksAnnotationOf(context.containerClass()).isPresent()
                         ? executeIn(context.containerClass(), property)
                         : property.execute();
         // A harness wraps what a constructor throws, which would blame the learner's code and bury the command.

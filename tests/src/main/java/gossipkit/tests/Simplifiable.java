@@ -5,10 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A step of a history that the {@link Minimiser} may drop or replace. Each step, and each replacement that it offers,
- * must be valid after any other steps: a correct solution passes every such history.
- *
- * @param <T> the type of all steps of the history
+ * A step that the {@link Minimiser} may drop or replace in a history of {@code T}s. Each step, and each replacement
+ * that it offers, must be valid after any other steps: a correct solution passes every such history.
  */
 public interface Simplifiable<T> {
 

@@ -14,15 +14,14 @@ public final class SymptomSearch {
     private SymptomSearch() {}
 
     /**
-     * A crash of the submission ends the search, and fails nothing. It may be the TODO of a later task, whose own checks
-     * report it. So list the situations in the order of their tasks.
-     *
-     * @param look plays one situation, and throws {@link RuleBroken} if it sees the symptom
+     * Runs the check, which throws {@link RuleBroken} if it sees the symptom, in each situation. A crash of the
+     * submission ends the search and fails nothing, since it may be the TODO of a later task, whose own checks report
+     * it. So list the situations in the order of their tasks.
      */
-    public static <S> void inEach(List<S> situations, Consumer<S> look) {
+    public static <S> void inEach(List<S> situations, Consumer<S> check) {
         for (S situation : situations) {
             try {
-                look.accept(situation);
+                check.accept(situation);
             } catch (ProtocolCrash noSymptom) {
                 return;
             }

@@ -28,9 +28,8 @@ public final class Tame {
     }
 
     /**
-     * Returns one renaming for each entry of {@code tame} before {@code name}; for all, if it is not listed.
-     *
-     * @param renamed applies a function to each name in a step
+     * Returns functions that replace {@code name} in a step: one for each entry of {@code tame} before {@code name}, or
+     * for every entry if it is not listed. {@code renamed} applies a function to each name in a step.
      */
     public static <T> List<UnaryOperator<T>> renamings(
             String name, List<String> tame, BiFunction<T, UnaryOperator<String>, T> renamed) {

@@ -27,17 +27,18 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
     /** How many histories a check needs that calls {@link #demandRobustness}. */
     public static final int CARELESS_TRIES = 6;
 
-    private static final int SHORT = 12;
+    private static final int SHORT_MAX = 12;
+    // Inspection intervals: the number of steps between two inspections of the members' state.
     private static final int ALWAYS = 1;
     private static final int SELDOM = 16;
     private static final int AT_THE_END = Integer.MAX_VALUE;
-    private static final List<Integer> GAPS = List.of(ALWAYS, 3, ALWAYS, AT_THE_END);
+    private static final List<Integer> INTERVALS = List.of(ALWAYS, 3, ALWAYS, AT_THE_END);
     private static final IntPredicate NO_TASK = task -> false;
 
     /** Fails if the model blames that task. */
     public void demandTask(int task) {
         SharedRuns.judge(task, key, () -> {
-            Set<Integer> blamed = blamedBesides(other -> other == task);
+            Set<Integer> blamed = otherBlamedTasks(other -> other == task);
             if (!blamed.isEmpty()) {
                 basics.run();
             }
@@ -45,18 +46,21 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
         });
     }
 
-    /** Plays a short history with and without inspections between steps, so that every failure can be shrunk. */
-    private Set<Integer> blamedBesides(IntPredicate counts) {
-        int gap = size <= SHORT ? AT_THE_END : size > LARGE ? SELDOM : GAPS.get(size % GAPS.size());
-        if (size > SHORT && gap != ALWAYS && passes(gap)) {
+    /**
+     * Throws if a task that {@code counts} is blamed, and else returns the blamed tasks. A short history is played with
+     * and without inspections between steps, so that every failure can be shrunk.
+     */
+    private Set<Integer> otherBlamedTasks(IntPredicate counts) {
+        int interval = size <= SHORT_MAX ? AT_THE_END : size > LARGE ? SELDOM : INTERVALS.get(size % INTERVALS.size());
+        if (size > SHORT_MAX && interval != ALWAYS && passes(interval)) {
             return Set.of();
         }
         Set<Integer> blamed = new Referee(counts, ALWAYS).watch(run);
-        return blamed.isEmpty() && gap != ALWAYS ? new Referee(counts, gap).watch(run) : blamed;
+        return blamed.isEmpty() && interval != ALWAYS ? new Referee(counts, interval).watch(run) : blamed;
     }
 
-    private boolean passes(int gap) {
-        return new Referee(NO_TASK, gap).watch(run).isEmpty();
+    private boolean passes(int interval) {
+        return new Referee(NO_TASK, interval).watch(run).isEmpty();
     }
 
     /**
@@ -74,7 +78,7 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
                 } catch (RuleBroken broken) {
                     throw habit.explaining(broken);
                 } catch (ProtocolCrash crash) {
-                    // A simulated cluster takes whatever comes out of a call for a crash of the member.
+                    // A simulated cluster wraps every exception from a call as a crash, even the proxy's RuleBroken.
                     if (crash.getCause() instanceof RuleBroken broken) {
                         throw broken;
                     }

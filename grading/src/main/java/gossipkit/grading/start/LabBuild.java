@@ -38,32 +38,33 @@ public final class LabBuild {
         }
     }
 
-    private static final Pattern CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
+    private static final Pattern LAB_YAML = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
     private static final Pattern LAB_FOLDER = Pattern.compile("gossipkit/(?:tests/|mutants/)?([a-z]+)(/.*)?");
 
     private final Path root;
-    private final FileTime built;
+    private final FileTime builtAt;
     private final StagedJars jars;
     private final PrintWriter out;
-    private final ModuleSources vocabularies;
+    private final ModuleSources apiTypes;
     private final ModuleSources checks;
-    private final ModuleSources cards;
-    private final ModuleSources diffs;
+    private final ModuleSources labResources;
+    private final ModuleSources mutantDiffs;
     private final Set<String> labs;
 
     private LabBuild(Path root, Path work, PrintWriter out) throws IOException {
         this.root = root;
-        this.built = Files.getLastModifiedTime(root.resolve("grading/target/kit.stamp"));
+        this.builtAt = Files.getLastModifiedTime(root.resolve("grading/target/kit.stamp"));
         this.jars = new StagedJars(root.resolve("grading/target/lib"), work);
         this.out = out;
-        this.vocabularies = tree("exercise", "java");
+        this.apiTypes = tree("exercise", "java");
         this.checks = tree("tests", "java");
-        this.cards = tree("tests", "resources");
-        this.diffs = tree("mutants", "resources");
-        this.labs = cards.names()
-                .map(CARD::matcher)
+        this.labResources = tree("tests", "resources");
+        this.mutantDiffs = tree("mutants", "resources");
+        this.labs = labResources
+                .names()
+                .map(LAB_YAML::matcher)
                 .filter(Matcher::matches)
-                .map(card -> card.group(1))
+                .map(yaml -> yaml.group(1))
                 .collect(Collectors.toSet());
     }
 
@@ -73,9 +74,8 @@ public final class LabBuild {
     }
 
     /**
-     * Builds what is newer than the launcher's stamp. Unless the result is {@code BUILT}, no jar has changed.
-     *
-     * @param out gets the compiler's errors
+     * Builds what is newer than the launcher's stamp, and prints the compiler's errors to {@code out}. Unless the
+     * result is {@code BUILT}, no jar has changed.
      */
     static Result run(Path root, PrintWriter out) throws IOException {
         // The folder is beside the jars, so that each jar can be replaced atomically.
@@ -90,26 +90,23 @@ public final class LabBuild {
     }
 
     private Result build() throws IOException {
-        List<ModuleSources> trees = List.of(vocabularies, checks, cards, diffs);
+        List<ModuleSources> trees = List.of(apiTypes, checks, labResources, mutantDiffs);
         Map<ModuleSources, Set<String>> changed = new HashMap<>();
-        trees.forEach(tree -> changed.put(tree, tree.changedFolders(built, this::isOfALab)));
+        trees.forEach(tree -> changed.put(tree, tree.changedFolders(builtAt, this::isOfALab)));
         if (!changed.values().stream().flatMap(Set::stream).allMatch(this::isOfALab) || hasOtherChanges(trees)) {
             return Result.NEEDS_MAVEN;
         }
-        Set<String> packages = new TreeSet<>(changed.get(vocabularies));
+        Set<String> packages = new TreeSet<>(changed.get(apiTypes));
         packages.addAll(changed.get(checks));
         Result result = packages.isEmpty()
                 ? Result.BUILT
                 : new LabCompiler(
-                                vocabularies,
-                                checks,
-                                jars,
-                                new PackageDependencies(UpToDate.inputs(root), this::isOfALab))
+                                apiTypes, checks, jars, new PackageDependencies(UpToDate.inputs(root), this::isOfALab))
                         .compile(packages, out);
         if (result == Result.BUILT) {
-            copy(cards, changed.get(cards));
-            copy(diffs, changed.get(diffs));
-            if (!packages.isEmpty() || !changed.get(cards).isEmpty()) {
+            copy(labResources, changed.get(labResources));
+            copy(mutantDiffs, changed.get(mutantDiffs));
+            if (!packages.isEmpty() || !changed.get(labResources).isEmpty()) {
                 updateFingerprints();
             }
             jars.commit();
@@ -123,7 +120,8 @@ public final class LabBuild {
     }
 
     private boolean hasOtherChanges(List<ModuleSources> trees) throws IOException {
-        return UpToDate.hasChanged(root, built, path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())));
+        return UpToDate.hasChanged(
+                root, builtAt, path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())));
     }
 
     private void copy(ModuleSources resources, Set<String> folders) throws IOException {

@@ -28,27 +28,23 @@ final class LabCompiler {
             "(jqwik-api|assertj-core|byte-buddy|junit-jupiter(-api|-params)?|opentest4j|junit-platform-commons"
                     + "|apiguardian-api|asm(-analysis|-commons|-tree)?)-\\d.*");
 
-    private final ModuleSources vocabularies;
+    private final ModuleSources apiTypes;
     private final ModuleSources checks;
     private final StagedJars jars;
-    private final PackageDependencies uses;
+    private final PackageDependencies dependencies;
     private final StringWriter errors = new StringWriter();
 
-    LabCompiler(ModuleSources vocabularies, ModuleSources checks, StagedJars jars, PackageDependencies uses) {
-        this.vocabularies = vocabularies;
+    LabCompiler(ModuleSources apiTypes, ModuleSources checks, StagedJars jars, PackageDependencies dependencies) {
+        this.apiTypes = apiTypes;
         this.checks = checks;
         this.jars = jars;
-        this.uses = uses;
+        this.dependencies = dependencies;
     }
 
-    /**
-     * Compiles only the changed packages. If that is not enough, also compiles the packages that use them.
-     *
-     * @param out gets the compiler's errors
-     */
+    /** Compiles the changed packages and, if that is not enough, their users. Prints errors to {@code out}. */
     Result compile(Set<String> changed, PrintWriter out) throws IOException {
         Result result = compileOnly(changed);
-        Set<String> withUsers = uses.withUsersInLabs(changed);
+        Set<String> withUsers = dependencies.withUsersInLabs(changed);
         if (result != Result.BUILT && !withUsers.equals(changed)) {
             jars.discard();
             errors.getBuffer().setLength(0);
@@ -59,7 +55,7 @@ final class LabCompiler {
     }
 
     private Result compileOnly(Set<String> packages) throws IOException {
-        for (ModuleSources tree : List.of(vocabularies, checks)) {
+        for (ModuleSources tree : List.of(apiTypes, checks)) {
             // Removes the old classes first, so that nothing compiles against a class whose source is gone.
             Map<String, byte[]> before = jars.remove(tree.module(), tree.outdatedIn(packages));
             Path classes = jars.newFolder();
@@ -67,7 +63,7 @@ final class LabCompiler {
                 return Result.DOES_NOT_COMPILE;
             }
             Map<String, byte[]> after = CodeSources.contents(classes, name -> true);
-            if (!packages.containsAll(uses.affectedBy(classesThatDiffer(before, after)))) {
+            if (!packages.containsAll(dependencies.affectedBy(classesThatDiffer(before, after)))) {
                 return Result.NEEDS_MAVEN;
             }
             jars.add(tree.module(), after);
@@ -90,7 +86,7 @@ final class LabCompiler {
         if (files.isEmpty()) {
             return true;
         }
-        List<Path> classPath = new ArrayList<>(List.of(jars.current(vocabularies.module())));
+        List<Path> classPath = new ArrayList<>(List.of(jars.current(apiTypes.module())));
         if (tree == checks) {
             classPath.add(jars.current(checks.module()));
             classPath.addAll(jars.named(LIBRARY_OF_CHECKS));

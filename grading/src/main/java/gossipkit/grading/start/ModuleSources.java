@@ -32,8 +32,8 @@ final class ModuleSources {
     private final Path root;
     private final boolean isJava;
     private final SortedMap<String, Path> sources = new TreeMap<>();
-    private final Map<String, FileTime> times = new HashMap<>();
-    private final List<String> entries;
+    private final Map<String, FileTime> modificationTimes = new HashMap<>();
+    private final List<String> jarEntries;
 
     ModuleSources(String module, Path root, Path jar) throws IOException {
         this.module = module;
@@ -45,23 +45,23 @@ final class ModuleSources {
             }
         }
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            entries = zip.stream()
+            jarEntries = zip.stream()
                     .map(ZipEntry::getName)
-                    .filter(name -> !name.endsWith("/") && name.endsWith(".class") == isJava && belongs(name))
+                    .filter(name -> !name.endsWith("/") && name.endsWith(".class") == isJava && isPartOfKit(name))
                     .toList();
         }
     }
 
     private void add(String name, Path path) throws IOException {
-        if (belongs(name)) {
-            times.put(name, Files.getLastModifiedTime(path));
+        if (isPartOfKit(name)) {
+            modificationTimes.put(name, Files.getLastModifiedTime(path));
             if (Files.isRegularFile(path)) {
                 sources.put(name, path);
             }
         }
     }
 
-    private static boolean belongs(String name) {
+    private static boolean isPartOfKit(String name) {
         return !(name + "/").startsWith(STARTERS + "/")
                 && !LEFTOVER.matcher(name).matches();
     }
@@ -85,21 +85,21 @@ final class ModuleSources {
 
     /** The names of the sources, and those of the jar's entries. */
     Stream<String> names() {
-        return Stream.concat(sources.keySet().stream(), entries.stream());
+        return Stream.concat(sources.keySet().stream(), jarEntries.stream());
     }
 
     /** The folders with a file that was saved, renamed or removed after the build, or that differ from the jar. */
     Set<String> changedFolders(FileTime built, Predicate<String> isOfALab) {
-        Set<String> unlike = foldersUnlikeTheJar();
+        Set<String> differingFromJar = foldersUnlikeTheJar();
         // Adding or removing a lab also changes the modification time of the parent folder that all labs share.
-        Set<String> explained = unlike.stream()
+        Set<String> parentsOfChangedLabs = differingFromJar.stream()
                 .filter(isOfALab)
                 .map(ModuleSources::folderOf)
                 .filter(isOfALab.negate())
                 .collect(Collectors.toSet());
-        Set<String> changed = new TreeSet<>(unlike);
-        times.forEach((name, time) -> {
-            if (time.compareTo(built) > 0 && !explained.contains(name)) {
+        Set<String> changed = new TreeSet<>(differingFromJar);
+        modificationTimes.forEach((name, time) -> {
+            if (time.compareTo(built) > 0 && !parentsOfChangedLabs.contains(name)) {
                 changed.add(sources.containsKey(name) ? folderOf(name) : name);
             }
         });
@@ -109,7 +109,7 @@ final class ModuleSources {
     /** Modification times miss these folders, since the files of a moved folder keep their times. */
     private Set<String> foldersUnlikeTheJar() {
         Set<String> inSources = stems(sources.keySet());
-        Set<String> inJar = stems(entries);
+        Set<String> inJar = stems(jarEntries);
         return Stream.concat(inSources.stream(), inJar.stream())
                 .filter(stem -> !inSources.contains(stem) || !inJar.contains(stem))
                 .map(ModuleSources::folderOf)
@@ -136,7 +136,7 @@ final class ModuleSources {
 
     /** The jar's entries in those folders, except current package-info classes, which only Maven writes. */
     List<String> outdatedIn(Set<String> folders) {
-        return entries.stream()
+        return jarEntries.stream()
                 .filter(name -> folders.contains(folderOf(name)))
                 .filter(name -> !isPackageInfo(name) || !sources.containsKey(name.replace(".class", ".java")))
                 .toList();

@@ -27,13 +27,13 @@ final class PackageDependencies {
     /** The text of each source, by its path without the extension. */
     private final Map<String, String> texts = new HashMap<>();
 
-    private final Map<String, Set<String>> users = new HashMap<>();
+    private final Map<String, Set<String>> dependents = new HashMap<>();
 
-    /** @param places the folders {@code src/main}; files among them are ignored */
-    PackageDependencies(List<Path> places, Predicate<String> isOfALab) throws IOException {
+    /** @param sourceRoots the folders {@code src/main}; files among them are ignored */
+    PackageDependencies(List<Path> sourceRoots, Predicate<String> isOfALab) throws IOException {
         this.isOfALab = isOfALab;
-        for (Path place : places) {
-            for (Map.Entry<String, Path> file : CodeSources.filesIn(place).entrySet()) {
+        for (Path sourceRoot : sourceRoots) {
+            for (Map.Entry<String, Path> file : CodeSources.filesIn(sourceRoot).entrySet()) {
                 Matcher source = SOURCE.matcher(file.getKey());
                 if (source.matches() && !source.group(1).startsWith(ModuleSources.STARTERS + "/")) {
                     add(source.group(1), Files.readString(file.getValue(), StandardCharsets.ISO_8859_1));
@@ -47,8 +47,9 @@ final class PackageDependencies {
         PACKAGE.matcher(text)
                 .results()
                 .map(named -> named.group().replace('.', '/'))
-                .forEach(used ->
-                        users.computeIfAbsent(used, first -> new HashSet<>()).add(ModuleSources.folderOf(source)));
+                .forEach(used -> dependents
+                        .computeIfAbsent(used, first -> new HashSet<>())
+                        .add(ModuleSources.folderOf(source)));
     }
 
     /** The given packages, and all packages of labs that use them directly or indirectly. */
@@ -82,6 +83,6 @@ final class PackageDependencies {
     }
 
     private Stream<String> usersOf(Set<String> packages) {
-        return packages.stream().flatMap(used -> users.getOrDefault(used, Set.of()).stream());
+        return packages.stream().flatMap(used -> dependents.getOrDefault(used, Set.of()).stream());
     }
 }

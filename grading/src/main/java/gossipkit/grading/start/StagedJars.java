@@ -34,7 +34,6 @@ final class StagedJars {
         this.work = work;
     }
 
-    /** The jars whose file names match. */
     List<Path> named(Pattern name) throws IOException {
         return PathOrder.list(
                 lib, jar -> name.matcher(jar.getFileName().toString()).matches());
@@ -91,7 +90,6 @@ final class StagedJars {
         return Files.createTempDirectory(work, "");
     }
 
-    /** Forgets the changes so far. */
     void discard() {
         copies.clear();
     }

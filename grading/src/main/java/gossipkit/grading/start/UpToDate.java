@@ -28,13 +28,13 @@ public final class UpToDate {
     }
 
     /** Whether an input is newer than the build. Folders count too, since removing a file changes their time. */
-    static boolean hasChanged(Path root, FileTime built, Predicate<Path> counts) throws IOException {
+    static boolean hasChanged(Path root, FileTime built, Predicate<Path> isRelevant) throws IOException {
         for (Path input : inputs(root)) {
             try (Stream<Path> newer = Files.find(
                     input,
                     Integer.MAX_VALUE,
                     (path, attributes) -> attributes.lastModifiedTime().compareTo(built) > 0)) {
-                if (newer.anyMatch(counts)) {
+                if (newer.anyMatch(isRelevant)) {
                     return true;
                 }
             }
@@ -48,8 +48,8 @@ public final class UpToDate {
         Stream.of("", "exercise", "tests", "mutants", "grading")
                 .map(root::resolve)
                 .forEach(modules::add);
-        try (Stream<Path> ofGrader = Files.list(root.resolve("grading"))) {
-            ofGrader.forEach(modules::add);
+        try (Stream<Path> graderModules = Files.list(root.resolve("grading"))) {
+            graderModules.forEach(modules::add);
         }
         return modules.stream()
                 .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))

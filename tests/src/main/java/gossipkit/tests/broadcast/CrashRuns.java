@@ -18,6 +18,7 @@ final class CrashRuns {
     /** Exposes a subject that allows at most 64 ids in an IHave, or waits for at most 64 messages. */
     static final int BURST = 70;
 
+    // A Graph takes the parent of each member from node2 on (0 is node1), more links, and extra delays in ms.
     /** node2 is linked with all. Without it, node5 is two links from node1, by two ways. Each link takes 125 ms. */
     private static final Graph SLOW_WHEEL = new Graph(
             List.of(0, 1, 1, 1),
@@ -25,7 +26,7 @@ final class CrashRuns {
             Collections.nCopies(5, 60));
 
     /** On the slow wheel, all waits run out before the answer to the first Graft comes. */
-    private static final BroadcastSettings IMPATIENT = BroadcastSettings.defaults()
+    private static final BroadcastSettings SHORT_TIMEOUTS = BroadcastSettings.defaults()
             .withAnnounceDelay(Duration.ofMillis(300))
             .withGraftTimeout(Duration.ofMillis(200))
             .withRetryTimeout(Duration.ofMillis(50));
@@ -36,7 +37,9 @@ final class CrashRuns {
 
     private CrashRuns() {}
 
-    /** An IHave is sorted by origin, so each IHave to node6 has two missing ids between two known ids. */
+    /**
+     * node2 crashes among four broadcasts. Each IHave to node6, sorted by origin, has two missing ids in the middle.
+     */
     static ObservedCluster inABurst() {
         return ObservedCluster.after(FOUR_WAYS, cluster -> {
             cluster.broadcast(1, SOON);
@@ -70,9 +73,9 @@ final class CrashRuns {
         });
     }
 
-    /** A message that came by a Graft has to be announced again, and two holders answer late. */
+    /** node2 crashes. A message fetched by a Graft must be announced again, and two of its announcers answer late. */
     static ObservedCluster withSlowLinks() {
-        return ObservedCluster.after(SLOW_WHEEL, IMPATIENT, cluster -> {
+        return ObservedCluster.after(SLOW_WHEEL, SHORT_TIMEOUTS, cluster -> {
             cluster.broadcast(2, Duration.ofSeconds(1));
             cluster.broadcast(1, Duration.ZERO);
             cluster.crash(2);

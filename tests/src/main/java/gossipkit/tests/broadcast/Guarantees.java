@@ -18,7 +18,7 @@ import net.jqwik.api.Example;
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
-    private static final double EQUAL_NUMBERS = 4e-14;
+    private static final double ID_COLLISION_CHANCE = 4e-14;
 
     /** Enough for a message to go through the tree, and to be announced. Too short for a Graft. */
     static final Duration SOON = Duration.ofMillis(250);
@@ -26,8 +26,8 @@ public class Guarantees {
     /** More than twice what any repair in these runs takes. */
     static final Duration REPAIRED = Duration.ofSeconds(5);
 
-    /** The gap in a busy run. Ids are announced in batches, and one is queued when the first Graft comes (560 ms). */
-    private static final Duration BUSY = Duration.ofMillis(45);
+    /** Ids are announced in batches, and at this interval one is queued when the first Graft comes (560 ms). */
+    private static final Duration BUSY_INTERVAL = Duration.ofMillis(45);
 
     /** Enough messages to keep the sender busy for several times as long as a repair takes. */
     private static final int BUSY_MESSAGES = 60;
@@ -45,7 +45,7 @@ public class Guarantees {
             new Graph(Graph.complete(6).parents(), Graph.complete(6).more(), Collections.nCopies(6, 60));
 
     /** In the slow mesh, an id arrives about 100 ms before its message, and the wait is ten times as long. */
-    private static final BroadcastSettings PATIENT = BroadcastSettings.defaults()
+    private static final BroadcastSettings LONG_GRAFT_TIMEOUT = BroadcastSettings.defaults()
             .withAnnounceDelay(Duration.ofMillis(20))
             .withGraftTimeout(Duration.ofMillis(1_010));
 
@@ -56,7 +56,7 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void everyMessageIsDeliveredOnce() {
         ObservedCluster.after(Graph.ring(3), cluster -> {
                     cluster.broadcast(1, REPAIRED);
@@ -73,7 +73,7 @@ public class Guarantees {
                 })
                 .wrongDeliveries("when 4 members speak at once")
                 .demandNone();
-        ObservedCluster.after(Graph.line(2), cluster -> speak(cluster, MANY_MESSAGES, Duration.ZERO, REPAIRED))
+        ObservedCluster.after(Graph.line(2), cluster -> node1Sends(cluster, MANY_MESSAGES, Duration.ZERO, REPAIRED))
                 .wrongDeliveries("when one of 2 members speaks " + MANY_MESSAGES + " times")
                 .demandNone();
         CrashRuns.withSlowLinks().repeatedDeliveries(SLOW_LINKS).demandNone();
@@ -82,11 +82,11 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void aCrashLosesNoMessage() {
         for (int holder : List.of(3, 4)) {
             ObservedCluster.after(THREE_WAYS, cluster -> {
-                        cutTheTree(cluster);
+                        buildTreeAndCrashNode2(cluster);
                         cluster.broadcast(1, SOON);
                         cluster.crash(holder);
                         cluster.pass(REPAIRED);
@@ -95,7 +95,7 @@ public class Guarantees {
                     .demandNone();
         }
         ObservedCluster.after(THREE_WAYS, cluster -> {
-                    cutTheTree(cluster);
+                    buildTreeAndCrashNode2(cluster);
                     cluster.pause(4, REPAIRED.dividedBy(2));
                     cluster.broadcast(1, SOON);
                     cluster.crash(3);
@@ -123,7 +123,7 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void theTreeIsMended() {
         busyAfterACrash(SOON)
                 .membersWaiting("members that wait more than " + SOON.toMillis() + " ms for the last of "
@@ -135,7 +135,7 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void aBroadcastIsCheap() {
         ObservedCluster settled = ObservedCluster.after(Graph.complete(6), cluster -> {
             List.of(1, 2, 3, 4, 5).forEach(speaker -> cluster.broadcast(speaker, SOON));
@@ -145,7 +145,7 @@ public class Guarantees {
         String last = "the last broadcast among 6 members that are all linked";
         settled.payloads(last).demandAtMost(10, "5");
         settled.overhead(last).demandAtMost(60, "at most 20");
-        ObservedCluster.after(SLOW_MESH, PATIENT, cluster -> {
+        ObservedCluster.after(SLOW_MESH, LONG_GRAFT_TIMEOUT, cluster -> {
                     cluster.broadcast(1, REPAIRED);
                     cluster.broadcast(6, REPAIRED);
                 })
@@ -157,11 +157,11 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void aCrashLosesNoMessageWithPeers() {
         ObservedCluster.after(THREE_WAYS, cluster -> {
-                    cutTheTree(cluster);
-                    cluster.broadcast(1, BUSY);
+                    buildTreeAndCrashNode2(cluster);
+                    cluster.broadcast(1, BUSY_INTERVAL);
                     List.of(1, 4, 5).forEach(node -> cluster.peerDown(node, 2));
                     cluster.pass(SOON);
                     cluster.crash(3);
@@ -171,7 +171,7 @@ public class Guarantees {
                 .missingDeliveries("when node2 and node3 crash, and peerDown tells their peers")
                 .demandNone();
         ObservedCluster.after(THREE_WAYS, cluster -> {
-                    cutTheTree(cluster);
+                    buildTreeAndCrashNode2(cluster);
                     cluster.pause(4, REPAIRED.dividedBy(2));
                     cluster.broadcast(1, SOON);
                     cluster.crash(3);
@@ -185,7 +185,7 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void everyMessageIsDeliveredOnceWithPeers() {
         ObservedCluster.after(Graph.line(3), cluster -> {
                     cluster.peerDown(2, 1);
@@ -208,10 +208,10 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void everyMessageIsDeliveredOnceWithMemory() {
         ObservedCluster.after(Graph.ring(3), SMALL_MEMORY, cluster -> {
-                    speak(cluster, 3, SOON, SOON);
+                    node1Sends(cluster, 3, SOON, SOON);
                     cluster.restart(2);
                     cluster.broadcast(2, REPAIRED);
                 })
@@ -222,12 +222,12 @@ public class Guarantees {
     @Example
     @Check(
             rules = {},
-            falseAlarm = EQUAL_NUMBERS)
+            falseAlarm = ID_COLLISION_CHANCE)
     void aCrashLosesNoMessageWithMemory() {
         ObservedCluster.after(THREE_WAYS, SMALL_MEMORY, cluster -> {
-                    speak(cluster, 3, SOON, SOON);
+                    node1Sends(cluster, 3, SOON, SOON);
                     cluster.crash(2);
-                    speak(cluster, 2, BUSY, REPAIRED);
+                    node1Sends(cluster, 2, BUSY_INTERVAL, REPAIRED);
                 })
                 .missingDeliveries("when maxRemembered is 3, and node2 crashes after 3 messages")
                 .demandNone();
@@ -239,17 +239,17 @@ public class Guarantees {
             cluster.broadcast(2, Duration.ofMillis(6));
             cluster.broadcast(3, SOON);
             cluster.crash(2);
-            speak(cluster, BUSY_MESSAGES, BUSY, then);
+            node1Sends(cluster, BUSY_MESSAGES, BUSY_INTERVAL, then);
         });
     }
 
-    private static void speak(ObservedCluster cluster, int messages, Duration gap, Duration then) {
+    private static void node1Sends(ObservedCluster cluster, int messages, Duration gap, Duration then) {
         for (int message = 1; message <= messages; message++) {
             cluster.broadcast(1, message < messages ? gap : then);
         }
     }
 
-    private static void cutTheTree(ObservedCluster cluster) {
+    private static void buildTreeAndCrashNode2(ObservedCluster cluster) {
         cluster.broadcast(1, SOON);
         cluster.crash(2);
     }

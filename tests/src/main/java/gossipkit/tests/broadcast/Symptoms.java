@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 /** Tests one member for the classic mistakes of "broadcast". It uses no model, so other bugs cannot hide them. */
 final class Symptoms {
 
-    /** A timer as short as this gives the tree no time. */
+    /** A Graft within this time counts as immediate: the message had no time to come through the tree. */
     private static final Duration AT_ONCE = Duration.ofMillis(2);
 
-    /** Ends between the first Graft and the second. */
+    /** A wait that ends after the first Graft is due, and before the second. */
     private static final Duration FIRST_GRAFT = Duration.ofMillis(550);
 
     private static final Duration ALL_GRAFTS = Duration.ofSeconds(2);
@@ -43,7 +43,7 @@ final class Symptoms {
     private static final Gossip EARLIER = gossip(9);
 
     /** The call sequences that prepare a member with the peers node2 and node3 before a mistake is tested. */
-    private static final List<Consumer<Member>> PASTS = List.of(
+    private static final List<Consumer<Member>> PREPARATIONS = List.of(
             member -> {},
             member -> member.hear(3, PRUNE),
             member -> List.of(2, 3).forEach(peer -> member.hear(peer, PRUNE)),
@@ -65,34 +65,34 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    private static Member after(Consumer<Member> past) {
+    private static Member after(Consumer<Member> prepare) {
         Member member = new Member(2, 3);
-        past.accept(member);
+        prepare.accept(member);
         return member;
     }
 
-    /** Mistake A: a link is cut at one end only. Tests duplicates from a stranger, a peer and the member itself. */
+    /** Mistake A: a duplicate makes its sender lazy, but no Prune tells it. Tests third-party, peer and own origins. */
     static void demandBothEndsAreCut() {
-        SymptomSearch.inEach(PASTS, past -> {
-            Member member = after(past);
+        SymptomSearch.inEach(PREPARATIONS, prepare -> {
+            Member member = after(prepare);
             member.hear(2, NEWS);
-            List.of(3, 2).forEach(peer -> demandToldIfCut(member, peer, NEWS));
+            List.of(3, 2).forEach(peer -> demandPruneIfCut(member, peer, NEWS));
         });
         SymptomSearch.inEach(List.of(2, 3), origin -> {
             Member member = new Member(2, 3, 4);
             Gossip ofPeer = new Gossip(new MessageId(Member.address(origin), 1), NEWS.payload());
             member.hear(2, ofPeer);
-            demandToldIfCut(member, 3, ofPeer);
-            member.broadcast(EARLIER.payload()).messages(Gossip.class).forEach(own -> demandToldIfCut(member, 4, own));
+            demandPruneIfCut(member, 3, ofPeer);
+            member.broadcast(EARLIER.payload()).messages(Gossip.class).forEach(own -> demandPruneIfCut(member, 4, own));
         });
     }
 
-    private static void demandToldIfCut(Member member, int peer, Gossip duplicate) {
+    private static void demandPruneIfCut(Member member, int peer, Gossip duplicate) {
         boolean wasLazy = isLazy(member, peer);
-        boolean isTold = member.hear(peer, duplicate).receivers(Prune.class).contains(Member.address(peer));
+        boolean sentPrune = member.hear(peer, duplicate).receivers(Prune.class).contains(Member.address(peer));
         demandNoSymptom(
                 "B4.sender-gets-prune",
-                !isTold && !wasLazy && isLazy(member, peer),
+                !sentPrune && !wasLazy && isLazy(member, peer),
                 "Prune to node" + peer + ", which is lazy now",
                 "no Prune to node" + peer);
     }
@@ -103,8 +103,8 @@ final class Symptoms {
 
     /** Mistake B: an announcement is answered at once. Tests a first holder, a second holder, and several ids. */
     static void demandPatience() {
-        SymptomSearch.inEach(PASTS, past -> {
-            Member member = after(past);
+        SymptomSearch.inEach(PREPARATIONS, prepare -> {
+            Member member = after(prepare);
             demandNoGraftAtOnce(member, 3, NEWS);
             demandNoGraftAtOnce(member, 2, NEWS);
             demandNoGraftAtOnce(
@@ -124,7 +124,7 @@ final class Symptoms {
 
     /** Mistake C: only the first holder is asked. The second announces early or late, and the first may go down. */
     static void demandNextHolderIsAsked() {
-        SymptomSearch.inEach(PASTS, past -> demandBothAreAsked(after(past), Duration.ZERO, NEWS));
+        SymptomSearch.inEach(PREPARATIONS, prepare -> demandBothAreAsked(after(prepare), Duration.ZERO, NEWS));
         SymptomSearch.inEach(
                 List.of(Duration.ZERO, FIRST_GRAFT), gap -> demandBothAreAsked(new Member(2, 3), gap, NEWS, gossip(2)));
         SymptomSearch.inEach(List.of(new Member(2, 3)), member -> {
@@ -174,25 +174,25 @@ final class Symptoms {
     /** Mistake D: numbers start again after a restart. Three processes must share an id, as two may do so by chance. */
     static void demandNumbersDoNotBeginAgain() {
         Consumer<Member> linked = member -> member.up(2);
-        SymptomSearch.inEach(List.of(linked, member -> {}, linked.andThen(member -> member.hear(2, NEWS))), past -> {
+        SymptomSearch.inEach(List.of(linked, member -> {}, linked.andThen(member -> member.hear(2, NEWS))), prepare -> {
             Member member = new Member();
-            Set<MessageId> shared = idsOfOneProcess(member, past);
+            Set<MessageId> shared = idsOfOneProcess(member, prepare);
             // A subject that gives all these messages the same id has a different bug.
-            boolean counts = shared.size() > 1;
+            boolean hasDistinctIds = shared.size() > 1;
             for (int restarts = 0; restarts < 2 && !shared.isEmpty(); restarts++) {
                 member.restart();
-                shared.retainAll(idsOfOneProcess(member, past));
+                shared.retainAll(idsOfOneProcess(member, prepare));
             }
             demandNoSymptom(
                     "B1.new-after-restart",
-                    counts && !shared.isEmpty(),
+                    hasDistinctIds && !shared.isEmpty(),
                     "ids that no earlier process has used",
                     "an id of the first process comes again after each restart");
         });
     }
 
-    private static Set<MessageId> idsOfOneProcess(Member member, Consumer<Member> past) {
-        past.accept(member);
+    private static Set<MessageId> idsOfOneProcess(Member member, Consumer<Member> prepare) {
+        prepare.accept(member);
         Set<MessageId> ids = new HashSet<>();
         for (int message = 0; message < 3; message++) {
             Actions actions = member.broadcast(EARLIER.payload());

@@ -9,7 +9,6 @@ import java.util.Map;
 /** Lets a check query the actions that a member returned. The order of the actions is unspecified. */
 public interface ActionList {
 
-    /** The actions, as the member returned them. */
     List<?> all();
 
     default <A> List<A> ofType(Class<A> type) {
@@ -18,9 +17,7 @@ public interface ActionList {
 
     /** The actions of that type that send that kind of message. */
     default <S extends Outgoing> List<S> sending(Class<S> type, Class<?> kind) {
-        return all().stream()
-                .filter(type::isInstance)
-                .map(type::cast)
+        return ofType(type).stream()
                 .filter(send -> kind.isInstance(send.message()))
                 .toList();
     }
@@ -32,7 +29,7 @@ public interface ActionList {
                 .toList();
     }
 
-    /** Who is sent that kind of message, one entry for each message. */
+    /** The receiver of each message of the given kind. An address may occur several times. */
     default List<Address> receivers(Class<?> kind) {
         return sending(Outgoing.class, kind).stream().map(Outgoing::to).toList();
     }

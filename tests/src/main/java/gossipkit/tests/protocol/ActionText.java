@@ -18,12 +18,15 @@ record ActionText(String member, TracedRun.Words words, Function<Address, String
 
     /** Fails unless the expected actions were found. Timers are ignored, since their use is unspecified. */
     void demand(String rule, List<?> expected, ActionList found) {
-        Actions wanted = withoutTimers(expected);
-        Actions done = withoutTimers(found.all());
-        if (!wanted.isSameAs(done)) {
-            throw of(wanted).equals(of(done))
-                    ? new RuleBroken(rule, wanted.all().toString(), done.all().toString())
-                    : new RuleBroken(rule, of(wanted), of(done));
+        Actions expectedActions = withoutTimers(expected);
+        Actions foundActions = withoutTimers(found.all());
+        if (!expectedActions.isSameAs(foundActions)) {
+            throw of(expectedActions).equals(of(foundActions))
+                    ? new RuleBroken(
+                            rule,
+                            expectedActions.all().toString(),
+                            foundActions.all().toString())
+                    : new RuleBroken(rule, of(expectedActions), of(foundActions));
         }
     }
 
@@ -40,8 +43,8 @@ record ActionText(String member, TracedRun.Words words, Function<Address, String
         for (Object action : actions.all()) {
             if (action instanceof Outgoing send) {
                 Message message = words.message(send.message(), member);
-                String told = message.text().isEmpty() ? message.label() : message.label() + " " + message.text();
-                receivers.computeIfAbsent(told, text -> new ArrayList<>()).add(names.apply(send.to()));
+                String shown = message.text().isEmpty() ? message.label() : message.label() + " " + message.text();
+                receivers.computeIfAbsent(shown, text -> new ArrayList<>()).add(names.apply(send.to()));
             } else if (!(action instanceof TimerRequest)) {
                 others.add(action.toString());
             }

@@ -7,31 +7,28 @@ import java.time.InstantSource;
 /** A member's clock in a check. It follows virtual time, can be set forward, and stops at {@link Instant#MAX}. */
 final class AdjustableMemberClock implements InstantSource {
 
-    private final InstantSource run;
+    private final InstantSource virtualTime;
     private Duration ahead = Duration.ZERO;
 
-    AdjustableMemberClock(InstantSource run) {
-        this.run = run;
+    AdjustableMemberClock(InstantSource virtualTime) {
+        this.virtualTime = virtualTime;
     }
 
     @Override
     public Instant instant() {
-        Instant now = run.instant();
+        Instant now = virtualTime.instant();
         if (ahead.isZero()) {
             return now;
         }
         return ahead.compareTo(between(now, Instant.MAX)) < 0 ? now.plus(ahead) : Instant.MAX;
     }
 
-    /**
-     * @return the note for a diagram
-     * @throws IllegalArgumentException if the clock would run backwards
-     */
+    /** Sets the clock forward, and returns a note for the diagram. An earlier time is an illegal argument. */
     String set(Instant time) {
         if (time.isBefore(instant())) {
             throw new IllegalArgumentException("a clock cannot go back from " + instant() + " to " + time);
         }
-        ahead = between(run.instant(), time);
+        ahead = between(virtualTime.instant(), time);
         return "its clock shows " + time;
     }
 

@@ -33,7 +33,9 @@ public final class Draws {
      */
     public static final double FALSE_ALARM = 4e-12;
 
+    /** The highest probability that one count of a correct member exceeds its limit. */
     private static final double TAIL = 1e-13;
+
     private static final int DRAWS = 160;
     private static final int CONTROL_DRAWS = 50;
 
@@ -42,11 +44,7 @@ public final class Draws {
 
     private final List<Draw> draws;
 
-    /**
-     * One random choice of peers.
-     *
-     * @param pinged the peers pinged in the same period, to detect a choice that is derived from them
-     */
+    /** One random choice of peers. {@code pinged} has the peers pinged in the same period, which may predict it. */
     public record Draw(List<?> chosen, List<?> pinged) {
 
         public Draw(List<?> chosen) {
@@ -72,13 +70,13 @@ public final class Draws {
         if (own.allChoose(size) && control.allChoose(size)) {
             // Correct code may exclude one peer and its previous choice, which makes a guess more likely to hit.
             double chance = (double) size / (PEERS - 1 - size);
-            own.assertSpread(calls, limit(DRAWS, chance));
-            own.assertNoPattern(calls, limit(DRAWS, chance));
+            own.assertSpread(calls, hitLimit(DRAWS, chance));
+            own.assertNoPattern(calls, hitLimit(DRAWS, chance));
             assertThat(control.count(draw -> own.hits(control.guessFrom(draw), draw)))
                     .as(
                             "the number of %s, of %d, in which a member with other random numbers chooses alike",
                             calls, CONTROL_DRAWS)
-                    .isLessThanOrEqualTo(limit(CONTROL_DRAWS, chance));
+                    .isLessThanOrEqualTo(hitLimit(CONTROL_DRAWS, chance));
         }
     }
 
@@ -100,16 +98,16 @@ public final class Draws {
     }
 
     private void assertNoPattern(String calls, long limit) {
-        assertThat(count(draw -> newIn(draw).isEmpty()))
+        assertThat(count(draw -> newPeersIn(draw).isEmpty()))
                 .as("the number of %s, of %d, that repeat the choice before", calls, DRAWS)
                 .isLessThanOrEqualTo(limit);
-        assertThat(guessedBy(draw -> draw == 0 ? Optional.empty() : guessFrom(draw - 1)))
+        assertThat(countGuessed(draw -> draw == 0 ? Optional.empty() : guessFrom(draw - 1)))
                 .as("the number of %s, of %d, whose choice can be guessed from the one before", calls, DRAWS)
                 .isLessThanOrEqualTo(limit);
-        assertThat(guessedBy(draw -> draw % PEERS))
+        assertThat(countGuessed(draw -> draw % PEERS))
                 .as("the number of %s, of %d, whose choice can be guessed from the one %d earlier", calls, DRAWS, PEERS)
                 .isLessThanOrEqualTo(limit);
-        assertThat(guessedBy(draw -> draws.get(draw).pinged()))
+        assertThat(countGuessed(draw -> draws.get(draw).pinged()))
                 .as("the number of %s, of %d, whose choice can be guessed from the pinged member", calls, DRAWS)
                 .isLessThanOrEqualTo(limit);
     }
@@ -118,7 +116,7 @@ public final class Draws {
      * Counts the draws that a clue predicts. For example, if node7 was chosen the last time that node3 was pinged, the
      * guess for the next draw with a Ping to node3 is node7.
      */
-    private long guessedBy(IntFunction<Object> clueOfDraw) {
+    private long countGuessed(IntFunction<Object> clueOfDraw) {
         Map<Object, Optional<?>> guesses = new HashMap<>();
         long hitCount = 0;
         for (int draw = 0; draw < draws.size(); draw++) {
@@ -132,18 +130,18 @@ public final class Draws {
     }
 
     private Optional<?> guessFrom(int draw) {
-        return newIn(draw).stream().findFirst();
+        return newPeersIn(draw).stream().findFirst();
     }
 
     private boolean hits(Optional<?> guess, int draw) {
-        return guess.filter(newIn(draw)::contains).isPresent();
+        return guess.filter(newPeersIn(draw)::contains).isPresent();
     }
 
     /**
      * The peers of that draw that the previous draw did not have. Only they are guessed, since correct code may slide a
      * window over a shuffled list, and so choose (a, b) and then (b, c).
      */
-    private List<?> newIn(int draw) {
+    private List<?> newPeersIn(int draw) {
         List<?> before = draw == 0 ? List.of() : draws.get(draw - 1).chosen();
         return draws.get(draw).chosen().stream()
                 .filter(peer -> !before.contains(peer))
@@ -155,7 +153,7 @@ public final class Draws {
     }
 
     /** By Chernoff's bound, more hits than this have a probability below {@link #TAIL}. */
-    private static long limit(int tries, double chance) {
+    private static long hitLimit(int tries, double chance) {
         return IntStream.range((int) Math.ceil(tries * chance), tries)
                 .filter(hits -> tries * divergence((double) hits / tries, chance) > -StrictMath.log(TAIL))
                 .findFirst()

@@ -14,10 +14,7 @@ public final class Guard {
     private Guard() {}
 
     /**
-     * Makes the call, and returns its result.
-     *
-     * @param text the call, as a report shows it
-     * @throws ProtocolCrash if it throws, or returns null
+     * Makes the call, which a report shows as {@code text}. Throws {@link ProtocolCrash} if it throws or gives null.
      */
     public static <T> T call(String member, String text, Supplier<T> call) {
         T result;
@@ -33,11 +30,7 @@ public final class Guard {
         return result;
     }
 
-    /**
-     * Copies the list that a call returns.
-     *
-     * @throws ProtocolCrash also if the list holds null
-     */
+    /** As {@link #call}, but copies the returned list. A null element is a {@link ProtocolCrash} too. */
     @API(status = API.Status.INTERNAL)
     public static <T> List<T> list(String member, String text, Supplier<? extends List<? extends T>> call) {
         List<? extends T> returned = call(member, text, call);

@@ -18,12 +18,10 @@ public interface Liar {
         return honest -> List.of(deceived.contains(honest.to()) ? otherStory.apply(honest) : honest);
     }
 
-    /** Sends nothing to those members. */
     static Liar silentTo(Set<Address> ignored) {
         return honest -> ignored.contains(honest.to()) ? List.of() : List.of(honest);
     }
 
-    /** Sends everything twice. */
     static Liar repeating() {
         return honest -> List.of(honest, honest);
     }

@@ -19,9 +19,7 @@ import java.util.random.RandomGenerator;
 /**
  * One member under test, whose peers are scripted by the check. Its clock starts at the epoch, and time passes only
  * when the check says so. Every method that calls the member throws {@link ProtocolCrash} if the member throws or
- * returns null.
- *
- * @param <P> the interface of a member
+ * returns null. {@code P} is the interface of a member.
  */
 public final class LoneMember<P> {
 
@@ -55,14 +53,10 @@ public final class LoneMember<P> {
         this.member = Guard.call(name, constructor, () -> protocol.create(name, self, random, clock));
     }
 
-    /**
-     * Calls the member as its application would, and returns the actions.
-     *
-     * @param text the call as a diagram shows it, such as {@code publish(cake)}
-     */
+    /** Calls the member as its application would. A diagram shows {@code text}, such as {@code publish(cake)}. */
     public Actions call(String text, Function<P, List<?>> call) {
         trace.called(now, text);
-        return carryOut(text, call);
+        return callAndRecord(text, call);
     }
 
     /** The application calls a method of the member that returns nothing. */
@@ -75,10 +69,10 @@ public final class LoneMember<P> {
 
     public Actions receive(Address from, Object message) {
         trace.arrives(now, from, message);
-        return carryOut("handleMessage(" + message + ")", called -> protocol.handleMessage(called, from, message));
+        return callAndRecord("handleMessage(" + message + ")", called -> protocol.handleMessage(called, from, message));
     }
 
-    private Actions carryOut(String text, Function<P, List<?>> call) {
+    private Actions callAndRecord(String text, Function<P, List<?>> call) {
         Actions actions = new Actions(Guard.list(name, text, () -> call.apply(member)));
         timers.add(now, actions.all());
         trace.returned(now, actions.all());

@@ -21,7 +21,7 @@ public final class LoneTrace {
     private final String member;
     private final Function<Address, Optional<String>> peers;
     private final Trace trace;
-    private long messages;
+    private long messageCount;
 
     /**
      * Begins the run that a report will show.
@@ -42,14 +42,13 @@ public final class LoneTrace {
         Subject.began(new TracedRun(trace, words).withAlone(member));
     }
 
-    /** The host calls the member. */
     public void called(Duration now, String call) {
         trace.add(new TraceEvent.Called(now.toMillis(), member, call));
     }
 
     public void arrives(Duration now, Address from, Object message) {
         String sender = peers.apply(from).orElseGet(from::toString);
-        sent(now, sender, Optional.of(member), sender.equals(member) ? new TracedRun.FromItself(message) : message);
+        addSend(now, sender, Optional.of(member), sender.equals(member) ? new TracedRun.FromItself(message) : message);
     }
 
     /** Records the actions that a call has returned. */
@@ -57,7 +56,7 @@ public final class LoneTrace {
         long before = trace.count();
         for (Object action : actions) {
             if (action instanceof Outgoing send) {
-                sent(now, member, peers.apply(send.to()), send.message());
+                addSend(now, member, peers.apply(send.to()), send.message());
             } else if (!(action instanceof TimerRequest)) {
                 trace.add(new TraceEvent.Told(now.toMillis(), member, action));
             }
@@ -77,11 +76,11 @@ public final class LoneTrace {
         trace.add(new TraceEvent.Noted(now.toMillis(), Optional.of(member), what));
     }
 
-    private void sent(Duration now, String from, Optional<String> to, Object message) {
-        messages++;
-        trace.add(new TraceEvent.Sent(now.toMillis(), messages, from, to, message));
+    private void addSend(Duration now, String from, Optional<String> to, Object message) {
+        messageCount++;
+        trace.add(new TraceEvent.Sent(now.toMillis(), messageCount, from, to, message));
         if (to.isPresent()) {
-            trace.add(new TraceEvent.Arrived(now.toMillis(), messages));
+            trace.add(new TraceEvent.Arrived(now.toMillis(), messageCount));
         }
     }
 }

@@ -23,12 +23,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * A group of members under test, whose messages wait until the check delivers, repeats or loses them, in any order.
- * They are numbered from 1. No time passes, so no timer runs; each member's clock starts at the epoch, and moves when
- * the check sets it. Every method that calls a member throws {@link ProtocolCrash} if the member throws or returns
- * null.
- *
- * @param <P> the interface of a member
+ * A group of members of type {@code P}, numbered from 1, whose messages wait until the check delivers, repeats or loses
+ * them, in any order. No time passes, so no timer runs; each member's clock starts at the epoch, and moves when the
+ * check sets it. Every method that calls a member throws {@link ProtocolCrash} if the member throws or returns null.
  */
 public final class ManualGroup<P> {
 
@@ -39,12 +36,7 @@ public final class ManualGroup<P> {
     private final List<Node<P>> members = new ArrayList<>();
     private final List<Envelope> waiting = new ArrayList<>();
 
-    /**
-     * A message on its way from one member to another.
-     *
-     * @param number tells equal messages apart
-     * @param step when it was sent
-     */
+    /** A message in transit. {@code number} tells equal messages apart, and {@code step} is when it was sent. */
     public record Envelope(long number, long step, int from, int to, Object message) {}
 
     private record Node<P>(P member, AdjustableMemberClock clock, List<Object> told) {}
@@ -69,14 +61,10 @@ public final class ManualGroup<P> {
         return new Node<>(member, clock, new ArrayList<>());
     }
 
-    /**
-     * Calls a member as its application would, and returns the actions.
-     *
-     * @param text the call as a diagram shows it, such as {@code broadcast(x)}
-     */
+    /** Calls a member as its application would. A diagram shows {@code text}, such as {@code broadcast(x)}. */
     public Actions call(int node, String text, Function<P, List<?>> call) {
         log.called(Nodes.name(node), text);
-        return carryOut(node, text, call);
+        return callAndRecord(node, text, call);
     }
 
     /** The application of a member calls a method that returns nothing. */
@@ -106,7 +94,7 @@ public final class ManualGroup<P> {
 
     /** A waiting message arrives. Returns the receiver's actions. */
     public Actions deliver(Envelope envelope) {
-        take(envelope);
+        removeWaiting(envelope);
         return arrives(envelope);
     }
 
@@ -115,16 +103,13 @@ public final class ManualGroup<P> {
         return tell(envelope.from(), envelope.to(), envelope.message());
     }
 
-    /** The network loses a waiting message. */
     public void lose(Envelope envelope) {
-        take(envelope);
+        removeWaiting(envelope);
         log.lost(envelope.number());
     }
 
     /**
-     * Delivers messages, oldest first, until none is waiting.
-     *
-     * @param rule is broken if that takes more than {@code messagesMax} deliveries
+     * Delivers all waiting messages, oldest first. Needing more than {@code messagesMax} deliveries breaks the rule.
      */
     public void deliverAll(String rule, int messagesMax) {
         for (int delivered = 0; !waiting.isEmpty(); delivered++) {
@@ -175,7 +160,7 @@ public final class ManualGroup<P> {
     }
 
     /** Searches by number, since comparing a flood of messages would use up the submission's CPU time. */
-    private void take(Envelope envelope) {
+    private void removeWaiting(Envelope envelope) {
         int index = Collections.binarySearch(waiting, envelope, Comparator.comparingLong(Envelope::number));
         if (index < 0 || !waiting.get(index).equals(envelope)) {
             throw new IllegalArgumentException("this message is not waiting: " + envelope);
@@ -185,18 +170,18 @@ public final class ManualGroup<P> {
 
     private Actions arrives(Envelope envelope) {
         log.arrives(envelope.number(), envelope.step());
-        return carryOut(
+        return callAndRecord(
                 envelope.to(),
                 "handleMessage(" + protocol.brief(envelope.message(), Nodes.name(envelope.from())) + ")",
                 member -> protocol.handleMessage(member, Nodes.address(envelope.from()), envelope.message()));
     }
 
-    private Actions carryOut(int node, String text, Function<P, List<?>> call) {
+    private Actions callAndRecord(int node, String text, Function<P, List<?>> call) {
         P member = node(node).member();
         Actions actions = new Actions(Guard.list(Nodes.name(node), text, () -> call.apply(member)));
         for (Object action : actions.all()) {
             if (action instanceof Outgoing send) {
-                post(node, send);
+                route(node, send);
             } else if (!(action instanceof TimerRequest)) {
                 node(node).told().add(action);
                 protocol.words()
@@ -207,7 +192,7 @@ public final class ManualGroup<P> {
         return actions;
     }
 
-    private void post(int from, Outgoing send) {
+    private void route(int from, Outgoing send) {
         Integer to = nodes.get(send.to());
         if (to == null) {
             log.add(new Event.Lost(log.now(), record(from, Optional.empty(), send.message()), "no such address"));

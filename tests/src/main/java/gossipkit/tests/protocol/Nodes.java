@@ -32,7 +32,6 @@ public final class Nodes {
         return NAMES.containsKey(address) ? NAMES.get(address) : address.toString();
     }
 
-    /** The number of the member with that name. */
     public static int number(String name) {
         return Integer.parseInt(name.substring(NAME_PREFIX.length()));
     }

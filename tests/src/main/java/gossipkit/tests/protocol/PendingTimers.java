@@ -29,24 +29,24 @@ public final class PendingTimers {
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
     private final Map<Timer, CausalChain> chains = new IdentityHashMap<>();
     private final Supplier<CausalChain.Limits> limits;
-    private Optional<CausalChain> running = Optional.empty();
-    private long numbers;
+    private Optional<CausalChain> firingChain = Optional.empty();
+    private long nextTimerNumber;
 
     public PendingTimers() {
         this(() -> CausalChain.Limits.of(1));
     }
 
-    /** @param limits asked for each timer, since they may grow with the member's input */
+    /** @param limits bounds on chains of timers that set timers; read each time, as they may grow with the input */
     public PendingTimers(Supplier<CausalChain.Limits> limits) {
         this.limits = limits;
     }
 
     /** Adds the timers among those actions. */
     public void add(Duration now, List<?> actions) {
-        CausalChain cause = running.orElseGet(CausalChain::new);
+        CausalChain cause = firingChain.orElseGet(CausalChain::new);
         for (Object action : actions) {
             if (action instanceof TimerRequest timer) {
-                Timer added = new Timer(now.plus(bounded(timer.delay())), numbers++, timer.name());
+                Timer added = new Timer(now.plus(bounded(timer.delay())), nextTimerNumber++, timer.name());
                 pending.add(added);
                 chains.put(added, cause.thenTimer(timer, limits.get()));
             }
@@ -58,17 +58,14 @@ public final class PendingTimers {
         return delay.compareTo(FOR_EVER) > 0 ? FOR_EVER : delay;
     }
 
-    /** Whether a pending timer has this name. */
     public boolean has(String name) {
         return pending.stream().anyMatch(timer -> timer.name().equals(name));
     }
 
-    /** When the earliest timer is due. */
     public Optional<Duration> nextDue() {
         return Optional.ofNullable(pending.peek()).map(Timer::due);
     }
 
-    /** The name of the earliest timer. */
     public Optional<String> nextName() {
         return Optional.ofNullable(pending.peek()).map(Timer::name);
     }
@@ -88,11 +85,11 @@ public final class PendingTimers {
             }
             CausalChain chain = chains.remove(timer);
             chain.proceed(limits.get(), call);
-            running = Optional.of(chain);
+            firingChain = Optional.of(chain);
             try {
                 fire.accept(timer);
             } finally {
-                running = Optional.empty();
+                firingChain = Optional.empty();
             }
         }
     }

@@ -34,11 +34,7 @@ public record Protocol<P>(
     @FunctionalInterface
     public interface Maker<P> {
 
-        /**
-         * @param self where it receives messages
-         * @param random the only source of randomness it may use
-         * @param clock the only clock it may use
-         */
+        /** The member may use no other source of randomness and no other clock. {@code self} is its address. */
         P make(Address self, RandomGenerator random, InstantSource clock);
     }
 

@@ -21,7 +21,7 @@ public final class Roles {
 
     private final Set<Address> played = new HashSet<>();
     private final Map<Address, Liar> liars = new HashMap<>();
-    private final Map<Address, Duration> offsets = new HashMap<>();
+    private final Map<Address, Duration> clockOffsets = new HashMap<>();
 
     private Roles() {}
 
@@ -46,7 +46,7 @@ public final class Roles {
 
     /** Sets the member's clock ahead by {@code offset}; behind, if it is negative. */
     public Roles clockAhead(int node, Duration offset) {
-        offsets.put(Cluster.addressOf(node), offset);
+        clockOffsets.put(Cluster.addressOf(node), offset);
         return this;
     }
 
@@ -66,17 +66,17 @@ public final class Roles {
 
     <P> P make(Protocol<P> protocol, Address self, RandomGenerator random, InstantSource ownClock) {
         if (played.contains(self)) {
-            return silent(protocol.type());
+            return scriptedMember(protocol.type());
         }
         P member = protocol.maker().make(self, random, ownClock);
         return liars.containsKey(self) ? lyingMember(protocol.type(), member, liars.get(self)) : member;
     }
 
     InstantSource clockAt(Address member, InstantSource common) {
-        return offsets.containsKey(member) ? InstantSource.offset(common, offsets.get(member)) : common;
+        return clockOffsets.containsKey(member) ? InstantSource.offset(common, clockOffsets.get(member)) : common;
     }
 
-    private static <P> P silent(Class<P> type) {
+    private static <P> P scriptedMember(Class<P> type) {
         Object identity = new Object();
         return proxy(type, (proxy, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
@@ -92,11 +92,11 @@ public final class Roles {
     private static <P> P lyingMember(Class<P> type, P member, Liar liar) {
         return proxy(type, (proxy, method, arguments) -> {
             Object result = ReflectionSupport.invokeMethod(method, member, arguments);
-            return result instanceof List<?> actions ? falsified(actions, liar) : result;
+            return result instanceof List<?> actions ? withSendsReplaced(actions, liar) : result;
         });
     }
 
-    private static List<Object> falsified(List<?> actions, Liar liar) {
+    private static List<Object> withSendsReplaced(List<?> actions, Liar liar) {
         return actions.stream()
                 .<Object>flatMap(
                         action -> action instanceof Outgoing send ? liar.instead(send).stream() : Stream.of(action))

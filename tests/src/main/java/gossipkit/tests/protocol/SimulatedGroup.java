@@ -20,17 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/**
- * Runs members under test in a simulated {@link Cluster}, with virtual time, ticks, timers, and a network with faults.
- *
- * @param <P> the interface of a member
- */
+/** Runs members of type {@code P} in a simulated {@link Cluster}, with virtual time, ticks, timers and faults. */
 public final class SimulatedGroup<P> {
 
     private final Roles roles;
     private final Cluster<P> cluster;
     private final List<Consumer<Step<P>>> watchers = new ArrayList<>();
-    private Function<BudgetExhausted, Optional<RuleBroken>> endless = exhausted -> Optional.empty();
+    private Function<BudgetExhausted, Optional<RuleBroken>> endlessRunFailure = exhausted -> Optional.empty();
     private long messages;
 
     /** @param network the size of the group, the faults of the network, and the budget of events */
@@ -66,13 +62,9 @@ public final class SimulatedGroup<P> {
         return this;
     }
 
-    /**
-     * A run that exceeds its budget of events breaks that rule.
-     *
-     * @param expected the end of a sentence that begins with "expected"
-     */
+    /** A run that exceeds its event budget breaks the rule. {@code expected} follows "expected" in the report. */
     public SimulatedGroup<P> blameEndlessRunOn(String rule, String expected) {
-        endless = exhausted -> Optional.of(new RuleBroken(rule, expected, exhausted.getMessage()));
+        endlessRunFailure = exhausted -> Optional.of(new RuleBroken(rule, expected, exhausted.getMessage()));
         return this;
     }
 
@@ -93,7 +85,7 @@ public final class SimulatedGroup<P> {
             action.accept(cluster);
             return this;
         } catch (BudgetExhausted exhausted) {
-            throw endless.apply(exhausted).orElseThrow(() -> exhausted);
+            throw endlessRunFailure.apply(exhausted).orElseThrow(() -> exhausted);
         }
     }
 
@@ -114,11 +106,7 @@ public final class SimulatedGroup<P> {
         return act(running -> running.runFor(howLong));
     }
 
-    /**
-     * Time passes until nothing was sent for as long as {@code silence}, but not much longer than {@code limit}.
-     *
-     * @return whether the group came to rest
-     */
+    /** Runs until nothing was sent for {@code silence}, and returns true. Gives up soon after {@code limit}. */
     public boolean runUntilQuiet(Duration silence, Duration limit) {
         long end = cluster.nowMillis() + limit.toMillis();
         long before;

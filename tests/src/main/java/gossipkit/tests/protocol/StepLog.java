@@ -18,7 +18,7 @@ public final class StepLog implements Run {
     private final List<Supplier<Event>> events = new ArrayList<>();
 
     private long now;
-    private long messages;
+    private long messageCount;
 
     /** @param header the settings of the run */
     public StepLog(String header) {
@@ -36,13 +36,10 @@ public final class StepLog implements Run {
         add(new Event.Called(now, member, call, false));
     }
 
-    /**
-     * @param to empty if nobody has the address
-     * @return the number of the message
-     */
+    /** Records a message, and returns its number. {@code to} is empty if nobody has the address. */
     public long sent(String from, Optional<String> to, Supplier<Message> message) {
         long at = now;
-        long number = ++messages;
+        long number = ++messageCount;
         events.add(() -> new Event.Sent(at, number, from, to, message.get()));
         return number;
     }

@@ -26,8 +26,8 @@ final class BulkOperationRewriter {
 
     private BulkOperationRewriter() {}
 
-    /** Whether the target is a bulk operation. A {@code super} call is not: a substitute would call the override. */
-    static boolean include(Handle target, OwnClasses own) {
+    /** A {@code super} call does not count, because its substitute would call the override. */
+    static boolean isBulkOperation(Handle target, OwnClasses own) {
         return target.getTag() == Opcodes.H_INVOKEVIRTUAL
                 && target.getDesc().startsWith("(J")
                 && own.outsideOwners(target.getOwner(), target.getName(), target.getDesc())
@@ -35,15 +35,14 @@ final class BulkOperationRewriter {
                 && OwnClasses.areDeclaring(Set.of(MAP), target.getName(), target.getDesc());
     }
 
-    /** The instruction that replaces a call of the operation. */
-    static InvokeDynamicInsnNode call(Handle operation) {
+    static InvokeDynamicInsnNode replacementCall(Handle operation) {
         String withMap = "(L" + MAP + ";" + operation.getDesc().substring(1);
         return new InvokeDynamicInsnNode(operation.getName(), withMap, BOOTSTRAP);
     }
 
-    /** Adds a method with that instruction to the class, as the target for a method reference. */
+    /** Adds a method that makes the {@link #replacementCall} to the class, as the target for a method reference. */
     static Handle addBridge(ClassNode type, Handle operation) {
-        InvokeDynamicInsnNode call = call(operation);
+        InvokeDynamicInsnNode call = replacementCall(operation);
         String name = "sequential-" + type.methods.size();
         int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
         int slots = Type.getArgumentsAndReturnSizes(call.desc) >> 2;

@@ -25,7 +25,7 @@ final class DeadCodeRemover {
             }
         }
         method.tryCatchBlocks.removeIf(DeadCodeRemover::isEmpty);
-        // These may begin in code that is gone.
+        // The scope of a local variable may begin in removed code.
         method.localVariables = null;
         method.visibleLocalVariableAnnotations = null;
         method.invisibleLocalVariableAnnotations = null;

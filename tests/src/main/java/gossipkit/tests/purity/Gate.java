@@ -53,14 +53,13 @@ public final class Gate {
     }
 
     /**
-     * Makes the gate for learners' tests. It refuses what could tell implementations apart by anything but their
-     * answers, and what could make a test end differently when it runs again.
-     *
-     * @param more the names of further types that they may use: the class under test, for one
+     * Makes the gate for learners' tests, which may also use the extra types, such as the class under test. It refuses
+     * what could tell implementations apart by anything but their answers, and what could make a test end differently
+     * when it runs again.
      */
-    public static Gate forTests(String vocabulary, List<String> more, Class<? extends Error> trap) {
+    public static Gate forTests(String vocabulary, List<String> extraTypes, Class<? extends Error> trap) {
         List<String> types =
-                Stream.concat(more.stream(), Stream.of(trap.getName())).toList();
+                Stream.concat(extraTypes.stream(), Stream.of(trap.getName())).toList();
         return new Gate(
                 AllowedTypes.inTests(vocabulary, types),
                 DeniedMembers.IN_TESTS,
@@ -68,12 +67,13 @@ public final class Gate {
                 trap);
     }
 
-    /** Makes the gate of an imported lab. It also allows the types that {@code more} names. */
-    public static Gate forImportedLab(String vocabulary, List<String> more, Class<? extends Error> trap) {
+    /** Makes the gate of an imported lab. It also allows the types that {@code extraTypes} names. */
+    public static Gate forImportedLab(String vocabulary, List<String> extraTypes, Class<? extends Error> trap) {
         return new Gate(
                 AllowedTypes.inProtocols(
                         vocabulary,
-                        Stream.concat(more.stream(), Stream.of(trap.getName())).toArray(String[]::new)),
+                        Stream.concat(extraTypes.stream(), Stream.of(trap.getName()))
+                                .toArray(String[]::new)),
                 DeniedMembers.IN_PROTOCOLS,
                 use -> "a submission may not do that. Take what you need as an argument, and return the result",
                 trap);
@@ -84,7 +84,7 @@ public final class Gate {
         return new Gate(allowed.and("allowed-in-imports.txt").andAllExceptions(), denied.inImports(), advice, trap);
     }
 
-    /** This gate, which also allows code to use a file that it is given, but not to name one of the machine. */
+    /** Returns a gate that also lets code use a file that it is given, but not open one by its path. */
     public Gate withFiles() {
         return new Gate(allowed.and("allowed-with-files.txt"), denied.withFiles(), advice, trap);
     }
@@ -144,10 +144,9 @@ public final class Gate {
     }
 
     /**
-     * Returns the classes with substitutes and traps, and with an empty class for each forbidden type that they name.
-     * Classes that cannot be rewritten are returned as they are, for {@link #violations} to refuse.
-     *
-     * @param classes class files by binary name
+     * Returns the class files, by binary name, with substitutes and traps, and with an empty class for each forbidden
+     * type that they name. Classes that cannot be rewritten are returned as they are, for {@link #violations} to
+     * refuse.
      */
     public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> classes) {
         if (violations(classes).isEmpty()) {

@@ -21,13 +21,13 @@ final class RandomAdapter {
     private RandomAdapter() {}
 
     /** If that class is an adapter, changes {@code super()} to {@code super(0L)}. */
-    static void seed(ClassNode type) {
+    static void fixSeed(ClassNode type) {
         if (isAdapter(type)) {
-            type.methods.forEach(RandomAdapter::seed);
+            type.methods.forEach(RandomAdapter::fixSeed);
         }
     }
 
-    private static void seed(MethodNode method) {
+    private static void fixSeed(MethodNode method) {
         for (AbstractInsnNode code : method.instructions.toArray()) {
             if (code instanceof MethodInsnNode call
                     && (call.owner + call.name + call.desc).equals(RANDOM + "<init>()V")) {
@@ -43,10 +43,10 @@ final class RandomAdapter {
                 && type.methods.stream().anyMatch(method -> (method.name + method.desc).equals("next(I)I"))
                 && type.methods.stream()
                         .flatMap(method -> Arrays.stream(method.instructions.toArray()))
-                        .noneMatch(RandomAdapter::drawsFromASeed);
+                        .noneMatch(RandomAdapter::usesJdkGenerator);
     }
 
-    private static boolean drawsFromASeed(AbstractInsnNode code) {
+    private static boolean usesJdkGenerator(AbstractInsnNode code) {
         return code instanceof TypeInsnNode made && made.getOpcode() == Opcodes.NEW && made.desc.equals(RANDOM)
                 || code instanceof MethodInsnNode call && call.owner.equals(RANDOM) && call.name.equals("next");
     }

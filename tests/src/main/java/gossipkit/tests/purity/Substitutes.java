@@ -36,7 +36,7 @@ final class Substitutes {
     private static final String NOT_FINALIZE = "finalize-";
 
     /** Parallel JDK methods, each with the name of the sequential method that has the same parameters. */
-    private static final Map<String, String> NAMES = Map.of(
+    private static final Map<String, String> SEQUENTIAL_NAMES = Map.of(
             "java/util/Collection.parallelStream",
             "stream",
             "java/util/stream/BaseStream.parallel",
@@ -49,7 +49,7 @@ final class Substitutes {
             "multiply");
 
     /** For each JDK class, the class with its static substitutes. A receiver becomes the first parameter. */
-    private static final Map<String, Class<?>> METHODS = Map.of(
+    private static final Map<String, Class<?>> SUBSTITUTE_HOLDERS = Map.of(
             "java/util/stream/StreamSupport", SequentialStreams.class,
             "java/util/stream/Stream", SequentialStreams.class,
             "java/util/stream/IntStream", SequentialStreams.class,
@@ -60,7 +60,7 @@ final class Substitutes {
             "java/math/BigInteger", RepeatableCalls.class,
             "java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class);
 
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> SUBSTITUTE_TYPES = Map.of(
             "java/util/concurrent/ConcurrentSkipListMap", Type.getInternalName(ConcurrentTreeMap.class),
             "java/util/concurrent/ConcurrentSkipListSet", Type.getInternalName(ConcurrentTreeSet.class));
 
@@ -69,10 +69,7 @@ final class Substitutes {
     private Substitutes() {}
 
     /**
-     * Returns the classes with the substitutes in them.
-     *
-     * @param classes class files by binary name
-     * @throws RuntimeException if one cannot be read or written
+     * Rewrites class files, given by binary name. Throws a {@code RuntimeException} if one cannot be read or written.
      */
     static SortedMap<String, byte[]> usedIn(SortedMap<String, byte[]> classes) {
         Substitutes substitutes = new Substitutes();
@@ -85,10 +82,10 @@ final class Substitutes {
     private byte[] rewrite(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);
-        RandomAdapter.seed(type);
+        RandomAdapter.fixSeed(type);
         List.copyOf(type.methods).forEach(method -> rewrite(method, type));
         ClassWriter writer = new ClassWriter(0);
-        type.accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, TYPES)));
+        type.accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, SUBSTITUTE_TYPES)));
         return writer.toByteArray();
     }
 
@@ -113,8 +110,8 @@ final class Substitutes {
             default -> Opcodes.H_INVOKEVIRTUAL;
         };
         Handle target = substitute(new Handle(tag, call.owner, call.name, call.desc, call.itf));
-        if (BulkOperationRewriter.include(target, own)) {
-            method.instructions.set(call, BulkOperationRewriter.call(target));
+        if (BulkOperationRewriter.isBulkOperation(target, own)) {
+            method.instructions.set(call, BulkOperationRewriter.replacementCall(target));
             return;
         }
         if (target.getTag() != tag) {
@@ -126,13 +123,13 @@ final class Substitutes {
         call.itf = target.isInterface();
     }
 
-    /** The first arguments of its bootstrap method are the type of the method to implement, and the code to call. */
+    /** Rewrites a lambda. Its bootstrap arguments begin with the implemented method's type and the code to call. */
     private void rewrite(InvokeDynamicInsnNode lambda, ClassNode type) {
         if (isFinalizer(lambda.name, lambda.bsmArgs[0].toString())) {
             lambda.name = NOT_FINALIZE;
         }
         Handle original = (Handle) lambda.bsmArgs[1];
-        Handle target = BulkOperationRewriter.include(original, own)
+        Handle target = BulkOperationRewriter.isBulkOperation(original, own)
                 ? BulkOperationRewriter.addBridge(type, original)
                 : substitute(original);
         lambda.bsmArgs[1] = target;
@@ -149,7 +146,7 @@ final class Substitutes {
             return own.declare(target.getOwner(), FINALIZE, target.getDesc()) ? renamed(target, NOT_FINALIZE) : target;
         }
         return own.outsideOwners(target.getOwner(), target.getName(), target.getDesc()).stream()
-                .flatMap(owner -> Optional.ofNullable(NAMES.get(owner + "." + target.getName()))
+                .flatMap(owner -> Optional.ofNullable(SEQUENTIAL_NAMES.get(owner + "." + target.getName()))
                         .map(name -> renamed(target, name))
                         .or(() -> staticMethod(owner, target))
                         .stream())
@@ -159,13 +156,13 @@ final class Substitutes {
 
     /** Finds a static substitute. A {@code super} call gets none, since the substitute would call the override. */
     private static Optional<Handle> staticMethod(String owner, Handle target) {
-        if (!METHODS.containsKey(owner) || target.getTag() == Opcodes.H_INVOKESPECIAL) {
+        if (!SUBSTITUTE_HOLDERS.containsKey(owner) || target.getTag() == Opcodes.H_INVOKESPECIAL) {
             return Optional.empty();
         }
         String descriptor = target.getTag() == Opcodes.H_INVOKESTATIC
                 ? target.getDesc()
                 : "(L" + owner + ";" + target.getDesc().substring(1);
-        return Arrays.stream(METHODS.get(owner).getMethods())
+        return Arrays.stream(SUBSTITUTE_HOLDERS.get(owner).getMethods())
                 .filter(method -> method.getName().equals(target.getName()))
                 .filter(method -> Type.getMethodDescriptor(method).equals(descriptor))
                 .findFirst()

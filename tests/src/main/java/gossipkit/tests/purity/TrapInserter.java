@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class TrapInserter {
 
-    private static final String REACHED =
+    private static final String REACHED_DESCRIPTOR =
             Type.getMethodDescriptor(Type.getType(Error.class), Type.getType(String.class));
 
     private final OwnClasses own;
@@ -38,7 +38,7 @@ final class TrapInserter {
         this.reason = reason;
     }
 
-    /** Changes that class, which must have expanded frames. */
+    /** Inserts the traps. The class must have been read with {@code EXPAND_FRAMES}. */
     void addTo(ClassNode type) {
         for (MethodNode method : List.copyOf(type.methods)) {
             uses.inDeclaration(method).ifPresent(violation -> replaceDeclaration(type, method, violation));
@@ -57,7 +57,7 @@ final class TrapInserter {
     private void replaceInstructions(ClassNode type, MethodNode method) {
         int size = method.instructions.size();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            effectOf(instruction)
+            violationIn(instruction)
                     .ifPresent(violation -> method.instructions.insertBefore(instruction, trap(violation)));
         }
         if (method.instructions.size() > size) {
@@ -66,7 +66,7 @@ final class TrapInserter {
         }
     }
 
-    private Optional<Violation> effectOf(AbstractInsnNode instruction) {
+    private Optional<Violation> violationIn(AbstractInsnNode instruction) {
         if (instruction instanceof MethodInsnNode call) {
             return own.contain(call.owner) ? uses.inInherited(call.owner, call.name, call.desc) : uses.in(call);
         }
@@ -74,7 +74,7 @@ final class TrapInserter {
             return Stream.of(lambda.bsmArgs)
                     .filter(argument -> argument instanceof Handle handle && handle.getTag() > Opcodes.H_PUTSTATIC)
                     .map(Handle.class::cast)
-                    .flatMap(target -> effectOf(target).stream())
+                    .flatMap(target -> violationIn(target).stream())
                     .findFirst();
         }
         boolean mayRunOutsideCode = instruction.getOpcode() == Opcodes.NEW
@@ -83,7 +83,7 @@ final class TrapInserter {
     }
 
     /** A method reference is refused where it is made: the code that calls it may be the JDK's. */
-    private Optional<Violation> effectOf(Handle target) {
+    private Optional<Violation> violationIn(Handle target) {
         return own.contain(target.getOwner())
                 ? uses.inInherited(target.getOwner(), target.getName(), target.getDesc())
                 : uses.in(new LdcInsnNode(target));
@@ -110,7 +110,7 @@ final class TrapInserter {
     private InsnList trap(Violation violation) {
         InsnList code = new InsnList();
         code.add(new LdcInsnNode(reason.apply(violation)));
-        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, trap.getInternalName(), "reached", REACHED));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, trap.getInternalName(), "reached", REACHED_DESCRIPTOR));
         code.add(new InsnNode(Opcodes.ATHROW));
         return code;
     }

@@ -45,7 +45,7 @@ public class EchoChecks {
                 .demand(Task.ECHO, "E1");
     }
 
-    /** The grader also repeats calls as another JVM would answer them, and blames this check for a difference. */
+    /** The grader also blames this check if a member acts differently when its calls are repeated as on another JVM. */
     @Example
     @Check(rules = "R2")
     void membersMadeAlikeActAlike() {

@@ -28,8 +28,9 @@ import net.jqwik.api.Property;
 @Checks("flood")
 public class FloodChecks {
 
-    private static final int LAST = History.USUAL_MAX_BROADCASTS - 1;
-    private static final int JUNK = 10;
+    private static final int LAST_SLOT_NUMBER = History.USUAL_MAX_BROADCASTS - 1;
+    /** The number of slots in the first flood. The second flood has ten times as many. */
+    private static final int SLOTS = 10;
 
     @Example
     @Check(rules = "L1")
@@ -55,7 +56,7 @@ public class FloodChecks {
     @Example
     @Check(rules = "L2")
     void aSlowMemberGetsWhatIsFarAhead() {
-        Message ahead = ready(2).numbered(LAST - 1);
+        Message ahead = ready(2).numbered(LAST_SLOT_NUMBER - 1);
         Scene.of(ahead, ahead.from(3), ahead.from(4), ready(2), ready(3), ready(4))
                 .demand(Task.FLOOD, "L2");
     }
@@ -64,13 +65,14 @@ public class FloodChecks {
     @Check(rules = "L1")
     void whatIsBeyondTheLimitsTakesNoMemory() {
         LoneMember<Quorum> member = Scene.of().start();
-        OptionalLong before = flood(member, LAST + 1, JUNK);
-        OptionalLong after = flood(member, LAST + 1 + JUNK, 10 * JUNK);
+        OptionalLong before = flood(member, LAST_SLOT_NUMBER + 1, SLOTS);
+        OptionalLong after = flood(member, LAST_SLOT_NUMBER + 1 + SLOTS, 10 * SLOTS);
         HeldObjects.demandBounded(
-                "L1.nothing-is-stored", "node1", before, after, 10 * JUNK, "a flood in slots beyond maxBroadcasts");
+                "L1.nothing-is-stored", "node1", before, after, 10 * SLOTS, "a flood in slots beyond maxBroadcasts");
         Scene.demandBasics();
     }
 
+    /** Sends each kind of message in each of the slots, and returns how many objects the member then holds. */
     private static OptionalLong flood(LoneMember<Quorum> member, int firstNumber, int slots) {
 
         for (Kind kind : Kind.values()) {

@@ -57,7 +57,7 @@ public class Guarantees {
         demandNo(Harm.UNFOUNDED, Attacks.ALL);
     }
 
-    /** The rules allow n + 2n² messages. Twice as many leave room for a second Echo and a second Ready of each member. */
+    /** The rules allow n + 2n² = 136 messages. The limit is twice that, so a member may send each vote twice. */
     @Example
     @Check(rules = {})
     void aBroadcastCostsFewMessages() {

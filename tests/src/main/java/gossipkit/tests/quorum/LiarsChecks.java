@@ -41,7 +41,7 @@ public class LiarsChecks {
         Storm.demand(moves, "G1");
     }
 
-    /** Random storms seldom divide the members so evenly. */
+    /** Liars tell x to one half of the group and y to the other. Random storms seldom divide it so evenly. */
     @Example
     @Check(rules = "G2")
     void twoStoriesDoNotSplitTheGroup() {
@@ -50,7 +50,7 @@ public class LiarsChecks {
         Storm.demand(Storms.twoStories(8, 2), "G2");
     }
 
-    /** The liar lets only node1 get ready. Then it lets two get ready, and only node1 deliver. */
+    /** First the liar makes only node1 send a Ready. Then it makes two do so, and sends its own Ready to node1 only. */
     @Example
     @Check(rules = "G4")
     void whatOneDeliversAllDeliver() {

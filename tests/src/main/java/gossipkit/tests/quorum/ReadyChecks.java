@@ -30,7 +30,7 @@ public class ReadyChecks {
         Scene.of(propose(2), echo(1), echo(2), echo(3)).demandAll(Aspect.READY);
     }
 
-    /** Here 2f + 1 is 5, and Q1 needs 8. */
+    /** With n = 13 and f = 2, the wrong threshold 2f + 1 is 5, but rule Q1 needs 8 Echoes. */
     @Example
     @Check(rules = {"Q1", "V2"})
     void fiveOfThirteenEchoesAreTooFew() {

@@ -60,17 +60,17 @@ final class Symptoms {
     private static final Past PROPOSED = new Past(propose(2), List.of(propose(2)));
     private static final Past NOTHING = new Past(propose(2), List.of());
     private static final Past OWN_SLOT = new Past(propose(1), List.of(Move.broadcast(Payload.X), propose(1)));
-    private static final Past OTHER_STORY =
+    private static final Past OTHER_PAYLOAD =
             new Past(propose(2), List.of(propose(2).saying(Payload.Y), echo(1).saying(Payload.Y)));
     private static final Past LATER_SLOT = new Past(
             propose(2).numbered(1), List.of(ready(2).fromEach(3), propose(2).numbered(1)));
-    private static final List<Past> PASTS = List.of(PROPOSED, NOTHING, OWN_SLOT, OTHER_STORY, LATER_SLOT);
+    private static final List<Past> PASTS = List.of(PROPOSED, NOTHING, OWN_SLOT, OTHER_PAYLOAD, LATER_SLOT);
 
     /** The actions that node1 returned for each move after its preparation. */
     private record Answers(LoneMember<Quorum> member, List<Actions> all) {
 
         /** Returns the indexes of the moves that caused the first Echo, the first Ready and the first delivery. */
-        List<Integer> steps() {
+        List<Integer> reactionIndexes() {
             return Stream.of(
                             firstSending(Kind.ECHO),
                             firstSending(Kind.READY),
@@ -88,8 +88,8 @@ final class Symptoms {
             return all.stream().filter(which).findFirst().map(all::indexOf);
         }
 
-        boolean advancesAtLast() {
-            return steps().contains(all.size() - 1);
+        boolean reactsToLastMove() {
+            return reactionIndexes().contains(all.size() - 1);
         }
 
         String lastText() {
@@ -99,7 +99,9 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A: 2f + 1 Echoes suffice for any n. Needs two groups: for n = 13 and f = 2, n / 3 + 1 is 5 too. */
+    /**
+     * Mistake A: the Echo threshold is 2f + 1 for any n. Two groups are needed: for n = 13, f = 2, n / 3 + 1 is 5 too.
+     */
     static void demandThresholdDependsOnSize() {
         SymptomSearch.inEach(PASTS, past -> demandLargerQuorum(past, new Size(10, 1), new Size(13, 2)));
         demandLargerQuorum(PROPOSED, new Size(5, 1), new Size(7, 1));
@@ -107,13 +109,13 @@ final class Symptoms {
     }
 
     private static void demandLargerQuorum(Past past, Size one, Size other) {
-        if (past.then(one, past.votes(Kind.ECHO, 2 * one.faults() + 1)).advancesAtLast()) {
+        if (past.then(one, past.votes(Kind.ECHO, 2 * one.faults() + 1)).reactsToLastMove()) {
             int echoes = 2 * other.faults() + 1;
             int quorum = (other.members() + other.faults()) / 2 + 1;
             Answers answers = past.then(other, past.votes(Kind.ECHO, echoes));
             demandNoSymptom(
                     "Q1.not-before",
-                    answers.advancesAtLast(),
+                    answers.reactsToLastMove(),
                     "no Ready (x has " + echoes + " of the " + quorum + " Echoes that it needs)",
                     answers.lastText());
         }
@@ -156,7 +158,7 @@ final class Symptoms {
         List<Message> readies = past.votes(Kind.READY, size.faults() + 1);
         if (past.then(size, readies).firstSending(Kind.READY).isEmpty()) {
             boolean countsVotes = !past.then(size, past.votes(Kind.ECHO, size.members()))
-                    .steps()
+                    .reactionIndexes()
                     .isEmpty();
             demandNoSymptom(
                     "Q2.enough-readies",
@@ -198,14 +200,14 @@ final class Symptoms {
                 message.showing(Credential.UNSIGNED));
     }
 
-    /** The bad votes are made from those of node4, and come when one more would bring a Ready or a delivery. */
-    private static void demandNoVote(String clause, String flaw, Function<Message, List<Message>> spoil) {
+    /** Fails if an invalid variant of a vote of node4 counts. They come when one more vote would reach a threshold. */
+    private static void demandNoVote(String clause, String flaw, Function<Message, List<Message>> invalidVariants) {
         Past proposedByNode4 = new Past(propose(4), List.of(propose(4)));
         SymptomSearch.inEach(List.of(NOTHING, proposedByNode4, OWN_SLOT, LATER_SLOT), past -> {
             for (List<Message> good :
                     List.of(past.votes(Kind.READY, 1), past.votes(Kind.READY, 2), past.votes(Kind.ECHO, 2))) {
                 List<Message> votes = new ArrayList<>(good);
-                votes.addAll(spoil.apply(good.get(0).from(4)));
+                votes.addAll(invalidVariants.apply(good.get(0).from(4)));
                 demandIgnored(clause, flaw, past, votes, move -> move >= good.size());
             }
         });
@@ -214,14 +216,14 @@ final class Symptoms {
     /** Fails if the member acts on a message that it must ignore. Replays the run up to that message for the report. */
     private static void demandIgnored(
             String clause, String flaw, Past past, List<Message> messages, Predicate<Integer> mustBeIgnored) {
-        past.then(FOUR, messages).steps().stream()
+        past.then(FOUR, messages).reactionIndexes().stream()
                 .filter(mustBeIgnored)
                 .findFirst()
                 .ifPresent(move -> {
                     Answers answers = past.then(FOUR, messages.subList(0, move + 1));
                     demandNoSymptom(
                             clause,
-                            answers.advancesAtLast(),
+                            answers.reactsToLastMove(),
                             "nothing (the last message is ignored: " + flaw + ")",
                             answers.lastText());
                 });

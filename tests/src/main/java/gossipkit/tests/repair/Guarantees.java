@@ -33,7 +33,7 @@ public class Guarantees {
 
     private static final int CUSTOMERS = 64;
     private static final int SYNC_MESSAGES = CONFIG.depth() + 3;
-    private static final String OUTDATED = "keys whose newest entry some replica lacks after the syncs";
+    private static final String OUTDATED_TEXT = "keys whose newest entry some replica lacks after the syncs";
     private static final int BUSY_SYNCS = 20;
 
     /** A version that is a time in milliseconds. As an int, it is negative. */
@@ -51,7 +51,7 @@ public class Guarantees {
     @Check(rules = {})
     void everyWriteReachesAllReplicas() {
         spreadWrites(new Store(CONFIG, "a", "b", "c"));
-        overtake(value(3, 3), OUTDATED);
+        overtakeRunningSync(value(3, 3), OUTDATED_TEXT);
         takeTurns();
         keepWriting();
         writeAtTheEdges();
@@ -61,24 +61,24 @@ public class Guarantees {
         writeAfterASync(CONFIG.withDepth(3), "b", "eve");
     }
 
-    /** These keys lie in the first and the last bucket. Each is the only difference, so no other one leads a sync to it. */
+    /** Writes a key of the first bucket, then one of the last. Each is the only difference that can guide a sync. */
     private static void writeAtTheEdges() {
         Store store = new Store(CONFIG, "a", "b");
         for (String key : List.of("key489", "key204")) {
             store.write("a", Map.of(key, value(1, 1)));
             store.settle(() -> store.sync("a", "b"));
-            store.outdatedKeys(OUTDATED).demandNone();
+            store.outdatedKeys(OUTDATED_TEXT).demandNone();
         }
     }
 
-    /** Two equal replicas have compared their hashes. Then one adds a key, and changes one of two. Only a begins syncs. */
+    /** After a sync of two equal replicas, the writer adds one key and changes another. Only replica a begins syncs. */
     private static void writeAfterASync(RepairConfig config, String writer, String key) {
         Store store = new Store(config, "a", "b");
-        List.of("a", "b").forEach(name -> store.write(name, each(value(1, 1), List.of("eve", "leo"))));
+        List.of("a", "b").forEach(name -> store.write(name, sameEntryFor(value(1, 1), List.of("eve", "leo"))));
         store.sync("a", "b");
-        store.write(writer, each(value(2, 2), List.of("ann", key)));
+        store.write(writer, sameEntryFor(value(2, 2), List.of("ann", key)));
         store.settle(() -> store.sync("a", "b"));
-        store.outdatedKeys(OUTDATED).demandNone();
+        store.outdatedKeys(OUTDATED_TEXT).demandNone();
     }
 
     /** Each replica in turn fetches a write from the next one, and passes it on to the third. */
@@ -88,7 +88,7 @@ public class Guarantees {
         for (Map<String, Entry> write : SMALL_CHANGES) {
             store.write(names.get(1), write);
             store.settle(() -> names.subList(1, 3).forEach(peer -> store.sync(names.get(0), peer)));
-            store.outdatedKeys(OUTDATED).demandNone();
+            store.outdatedKeys(OUTDATED_TEXT).demandNone();
             Collections.rotate(names, 1);
         }
     }
@@ -98,7 +98,7 @@ public class Guarantees {
         Store store = new Store(FLAT, "a", "b");
         store.write("a", Map.of("bob", value(1, 1)));
         for (int sync = 1; sync <= BUSY_SYNCS && !store.entries("b").containsKey("bob"); sync++) {
-            store.write("a", each(value(sync, sync), List.of("ann", "ida")));
+            store.write("a", sameEntryFor(value(sync, sync), List.of("ann", "ida")));
             store.sync("a", "b");
         }
         Measurement.of(
@@ -123,16 +123,16 @@ public class Guarantees {
             List.of("b", "c").forEach(peer -> store.begin("a", peer));
             store.deliver(2 * SYNC_MESSAGES);
         });
-        store.outdatedKeys(OUTDATED).demandNone();
+        store.outdatedKeys(OUTDATED_TEXT).demandNone();
     }
 
-    /** Eve and leo share a bucket. Each other key has its own, so that it is not repaired along with another one. */
+    /** The keys eve and leo share a bucket. Each other key has its own, so no other key's repair brings it along. */
     private static void spreadWrites(Store store) {
         Random random = new Random(Subject.seedFor("repair writes"));
         List<String> writers = shuffled(List.of("a", "b", "c"), random);
         List<String> keys = shuffled(List.of("ann", "bob", "ida"), random);
         for (String name : List.of("a", "b", "c")) {
-            store.write(name, each(value(1, 1), keys));
+            store.write(name, sameEntryFor(value(1, 1), keys));
         }
         store.sync("a", "b");
         store.write("a", Map.of(keys.get(0), value(2, 2)));
@@ -140,17 +140,17 @@ public class Guarantees {
         store.write("c", Map.of(keys.get(1), value(2, 1)));
         store.write(writers.get(0), Map.of(keys.get(2), value(2, 4)));
         store.write(writers.get(1), Map.of(keys.get(2), value(2, 5)));
-        store.write("b", each(value(1, 6), List.of("eve", "leo")));
+        store.write("b", sameEntryFor(value(1, 6), List.of("eve", "leo")));
         // Each key of a bucket must count for its hash.
         for (String key : List.of("zoe", "eve", "leo")) {
             store.write("a", Map.of(key, value(2, 7)));
             store.settle(() -> List.of("b", "c").forEach(peer -> store.sync("a", peer)));
-            store.outdatedKeys(OUTDATED).demandNone();
+            store.outdatedKeys(OUTDATED_TEXT).demandNone();
         }
     }
 
     /** Replica b gets the newest entry while the last message of a sync is bringing it an older one. */
-    private static void overtake(Entry newest, String what) {
+    private static void overtakeRunningSync(Entry newest, String what) {
         Store store = new Store(CONFIG, "a", "b");
         store.write("a", Map.of("ann", value(2, 2)));
         store.begin("a", "b");
@@ -171,7 +171,7 @@ public class Guarantees {
             store.write("b", Map.of("ann", value(1, 1)));
             store.syncLosing("a", "b", lost);
             store.sync("a", "b");
-            store.outdatedKeys(OUTDATED).demandNone();
+            store.outdatedKeys(OUTDATED_TEXT).demandNone();
         }
     }
 
@@ -183,12 +183,12 @@ public class Guarantees {
         for (String deleter : List.of("a", "b")) {
             Store store = new Store(CONFIG, "a", "b");
             store.write(deleter, Map.of("ann", value(1, 1)));
-            store.write(deleter.equals("a") ? "b" : "a", each(value(1, 1), List.of("ann", "bob")));
-            store.write(deleter, each(Entry.deleted(2), List.of("ann", "bob")));
+            store.write(deleter.equals("a") ? "b" : "a", sameEntryFor(value(1, 1), List.of("ann", "bob")));
+            store.write(deleter, sameEntryFor(Entry.deleted(2), List.of("ann", "bob")));
             store.settle(() -> store.sync("a", "b"));
             store.outdatedKeys(what).demandNone();
         }
-        overtake(Entry.deleted(3), what);
+        overtakeRunningSync(Entry.deleted(3), what);
         Store tie = new Store(FLAT, "a", "b");
         tie.write("a", Map.of("ann", Entry.of(1, Bytes.of())));
         tie.write("b", Map.of("ann", Entry.deleted(1)));
@@ -231,7 +231,7 @@ public class Guarantees {
         return entries;
     }
 
-    private static Map<String, Entry> each(Entry entry, List<String> keys) {
+    private static Map<String, Entry> sameEntryFor(Entry entry, List<String> keys) {
         Map<String, Entry> entries = new TreeMap<>();
         keys.forEach(key -> entries.put(key, entry));
         return entries;

@@ -32,7 +32,7 @@ final class Symptoms {
         }
 
         /** The replicas that still lack something after one sync. */
-        List<String> unrepaired(RepairConfig config) {
+        List<String> outdatedAfterSync(RepairConfig config) {
             Store store = new Store(config, "a", "b");
             store.write("a", Tree.merged(common, Map.of(keyOfA, news)));
             store.write("b", Tree.merged(common, Map.of(keyOfB, news)));
@@ -41,7 +41,7 @@ final class Symptoms {
         }
     }
 
-    /** Eve and leo share a bucket. Ann and bob have one each. */
+    /** The keys eve and leo share a bucket. The keys ann and bob have one each. */
     private static final List<Difference> DIFFERENCES = List.of(
             new Difference(Map.of(), NEW, "eve", "leo"),
             new Difference(Map.of(), NEW, "ann", "bob"),
@@ -50,14 +50,14 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake C: only one side is repaired. The same replica must lag when the keys swap, or a key is the cause. */
+    /** Mistake C: a sync repairs only one side. It counts only if the same replica lags when the keys are swapped. */
     static void demandBothSidesAreRepaired() {
         for (RepairConfig config : CONFIGS) {
             for (Difference difference : DIFFERENCES) {
-                List<String> behind = difference.mirrored().unrepaired(config);
+                List<String> behind = difference.mirrored().outdatedAfterSync(config);
                 demandNoSymptom(
                         "S5.both-sides",
-                        behind.size() == 1 && behind.equals(difference.unrepaired(config)),
+                        behind.size() == 1 && behind.equals(difference.outdatedAfterSync(config)),
                         "after one sync, a and b hold the newest entries of " + difference.keyOfA() + " and "
                                 + difference.keyOfB(),
                         String.join(", ", behind) + " does not");
@@ -89,7 +89,7 @@ final class Symptoms {
     private static void demandKept(Map<String, Entry> before, BiConsumer<Store, Entry> way) {
         if (!heldAfter(before, way, DELETED).containsKey("eve")
                 && heldAfter(before, way, NEW).containsKey("eve")) {
-            // A report draws the run that was played last.
+            // Plays the failing run again, because a report shows the latest run.
             Map<String, Entry> held = heldAfter(before, way, DELETED);
             demandNoSymptom("M2.a-deletion-is-kept", !held.containsKey("eve"), "eve=deleted@2 in entries() of a", held);
         }

@@ -51,7 +51,9 @@ public class Guarantees {
         demandNo(Harm.REPEATED);
     }
 
-    /** Each push tick causes a Known, and nine Knowns cool all rumours. Only a late delivery can fail by chance. */
+    /**
+     * Each push tick causes a Known, and nine Knowns cool all rumours. So only a late delivery can fail this by chance.
+     */
     @Example
     @Check(
             rules = {},

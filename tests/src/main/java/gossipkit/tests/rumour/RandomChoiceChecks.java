@@ -39,7 +39,7 @@ public class RandomChoiceChecks {
         Draws.assertRandom("push ticks", 2, seed, stream -> {
             Member ann = Member.start(Values.PUSH_ONLY.withFanout(2), stream);
             ann.isGiven(Values.CAKE);
-            return drawsOf(Push.class, () -> ann.pushTick(PEERS), "P1.hot-rumours-are-pushed");
+            return receiversOfTicks(Push.class, () -> ann.pushTick(PEERS), "P1.hot-rumours-are-pushed");
         });
     }
 
@@ -48,12 +48,12 @@ public class RandomChoiceChecks {
     void theNextPeerCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("pull ticks", 1, seed, stream -> {
             Member ann = Member.start(RumourSettings.defaults().withPullEvery(1), stream);
-            return drawsOf(Pull.class, () -> ann.tick(PEERS), "Q1.a-pull-is-due");
+            return receiversOfTicks(Pull.class, () -> ann.tick(PEERS), "Q1.a-pull-is-due");
         });
     }
 
     /** Supplies the receivers of each tick. It fails a member that never sends, which {@link Draws} would let pass. */
-    private static Supplier<Draw> drawsOf(
+    private static Supplier<Draw> receiversOfTicks(
             Class<? extends RumourMessage> kind, Supplier<Actions> tick, String clauseIfSilent) {
         Supplier<Draw> next = () -> new Draw(tick.get().receivers(kind));
         boolean sends = Stream.generate(next)

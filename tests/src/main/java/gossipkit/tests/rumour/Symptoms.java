@@ -40,7 +40,7 @@ final class Symptoms {
     private static final int QUIET_TICKS = 4;
 
     /** So many peers that a share of them, or their logarithm, is well above the fanout. */
-    private static final int CROWD = 1_000;
+    private static final int LARGE_PEER_COUNT = 1_000;
 
     /** A member that gets the rumour "cake" and {@code others} more, by {@code publish} or from a peer. */
     private record Situation(RumourSettings settings, List<Address> peers, boolean published, int others) {
@@ -75,7 +75,7 @@ final class Symptoms {
     /** Mistake A: the member never stops pushing a rumour. */
     static void demandTellingEnds() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
-            Optional<Actions> last = tellUntilCold(situation.start(), situation.peers());
+            Optional<Actions> last = pushUntilCold(situation.start(), situation.peers());
             demandNoSymptom(
                     "C1.cold-at-cool-after",
                     last.isPresent(),
@@ -85,7 +85,7 @@ final class Symptoms {
     }
 
     /** Answers each Push with a Known. Returns what a tick still pushes after {@link #TICKS_MAX} ticks, if anything. */
-    private static Optional<Actions> tellUntilCold(Member ann, List<Address> peers) {
+    private static Optional<Actions> pushUntilCold(Member ann, List<Address> peers) {
         int lastPush = 0;
         for (int tick = 1; tick <= lastPush + QUIET_TICKS; tick++) {
             Actions actions = ann.tick(peers);
@@ -114,7 +114,7 @@ final class Symptoms {
         SymptomSearch.inEach(SITUATIONS, situation -> {
             if (secondDelivery(situation, true).isPresent()
                     && secondDelivery(situation, false).isEmpty()) {
-                // A report draws the run that was played last.
+                // Plays the failing run again, because a report shows the latest run.
                 Optional<Actions> again = secondDelivery(situation, true);
                 demandNoSymptom(
                         "C2.cold-is-still-held",
@@ -130,7 +130,7 @@ final class Symptoms {
         Member ann = situation.start();
         for (List<Rumour> news : List.of(List.<Rumour>of(), List.of(RAIN))) {
             if (answered) {
-                tellUntilCold(ann, situation.peers());
+                pushUntilCold(ann, situation.peers());
                 ann.learnsKnown(BOB, situation.rumours());
             } else {
                 IntStream.range(0, TICKS_MAX).forEach(tick -> ann.tick(situation.peers()));
@@ -149,16 +149,16 @@ final class Symptoms {
     /** Mistake C: more peers cause more Pushes. A bound that is constant but too high is a different bug. */
     static void demandBoundedTelling() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
-            int amongCrowd = mostPushes(situation, CROWD);
-            if (amongCrowd > situation.settings().fanout() + Load.GROWTH_MAX) {
+            int amongMost = mostPushes(situation, LARGE_PEER_COUNT);
+            if (amongMost > situation.settings().fanout() + Load.GROWTH_MAX) {
                 int amongMany = mostPushes(situation, Load.MANY);
                 demandNoSymptom(
                         "P1.at-most-fanout",
-                        amongCrowd > amongMany,
+                        amongMost > amongMany,
                         "no more Pushes from one call than fanout ("
                                 + situation.settings().fanout() + "), however many peers there are",
-                        amongMany + " with " + Load.MANY + " peers, and " + amongCrowd + " in the same run with "
-                                + CROWD + " peers");
+                        amongMany + " with " + Load.MANY + " peers, and " + amongMost + " in the same run with "
+                                + LARGE_PEER_COUNT + " peers");
             }
         });
     }
@@ -188,14 +188,17 @@ final class Symptoms {
         SymptomSearch.inEach(
                 SITUATIONS.stream().filter(situation -> situation.others() > 0).toList(), situation -> {
                     Member ann = situation.start();
-                    demandOnlyNews(ann, situation);
-                    tellUntilCold(ann, situation.peers());
-                    demandOnlyNews(ann, situation);
+                    demandOnlyMissingRumours(ann, situation);
+                    pushUntilCold(ann, situation.peers());
+                    demandOnlyMissingRumours(ann, situation);
                 });
     }
 
-    /** Excuses a subject that sends only what the Pull names. That bug shows in an empty answer to an empty Pull. */
-    private static void demandOnlyNews(Member ann, Situation situation) {
+    /**
+     * Fails if the answer to a Pull ignores the ids that it names. A subject that sends only the named rumours has a
+     * different bug, and passes: it is recognised by its empty answer to an empty Pull.
+     */
+    private static void demandOnlyMissingRumours(Member ann, Situation situation) {
         List<Rumour> all = List.of(situation.rumours());
         List<Rumour> more = Stream.concat(all.stream(), Stream.of(RAIN)).toList();
         int full = Math.min(all.size(), situation.settings().maxRumours());

@@ -23,18 +23,18 @@ import java.util.function.UnaryOperator;
 import net.jqwik.api.Example;
 
 /**
- * Checks the guarantees of the lab "seal", whose gate signs and admits messages. In the runs that decide a pass,
+ * Checks the guarantees of the lab "seal", whose class signs and admits messages. In the runs that decide a pass,
  * genuine messages arrive fresh and below all rate limits, so tasks 7 and 8 are not needed. None fails by chance.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
     private static final SealConfig CONFIG = SealConfig.defaults();
-    private static final SealConfig AMPLE =
+    private static final SealConfig LOOSE_LIMITS =
             CONFIG.withMaxAge(Duration.ofHours(1)).withPeerRate(500);
-    private static final SealConfig LIMITED = CONFIG.withPeerRate(4).withTotalRate(12);
+    private static final SealConfig LOW_RATES = CONFIG.withPeerRate(4).withTotalRate(12);
     private static final int SECOND_MILLIS = 1_000;
-    private static final int FLOOD = 20;
+    private static final int FLOOD_MESSAGES = 20;
     private static final String LONG_TEXT = "node3 is up. ".repeat(25);
 
     /** A small window, the usual one, and one with more numbers than a long has bits. */
@@ -43,20 +43,20 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void everyTrueMessageGetsIn() {
-        overtake();
-        for (Duration maxAge : List.of(CONFIG.maxAge(), Duration.ofMillis(900), AMPLE.maxAge())) {
-            delay(maxAge);
+        admitOutOfOrder();
+        for (Duration maxAge : List.of(CONFIG.maxAge(), Duration.ofMillis(900), LOOSE_LIMITS.maxAge())) {
+            admitDelayed(maxAge);
         }
-        keepSending();
+        admitSteadyTraffic();
     }
 
     /** After bob's first two messages, his last one jumps ahead by more than the window. The skipped ones follow. */
-    private static void overtake() {
+    private static void admitOutOfOrder() {
         Random random = new Random(Subject.seedFor("seal order"));
         for (int window : WINDOWS) {
-            Inbox inbox = new Inbox(AMPLE.withWindow(window).withTotalRate(AMPLE.peerRate()));
+            Inbox inbox = new Inbox(LOOSE_LIMITS.withWindow(window).withTotalRate(LOOSE_LIMITS.peerRate()));
             inbox.start(BOB);
-            inbox.pass(2 * AMPLE.maxAge().toMillis());
+            inbox.pass(2 * LOOSE_LIMITS.maxAge().toMillis());
             List<Packet> ofBob = seal(inbox, BOB, window + 3);
             List<Packet> all = new ArrayList<>(ofBob.subList(3, ofBob.size()));
             Collections.reverse(all);
@@ -68,7 +68,7 @@ public class Guarantees {
     }
 
     /** Delay and clock difference together stay within nine tenths of maxAge. */
-    private static void delay(Duration maxAge) {
+    private static void admitDelayed(Duration maxAge) {
         long most = maxAge.toMillis() * 9 / 10;
         Inbox inbox = Inbox.withRealDate(CONFIG.withMaxAge(maxAge).withCluster("caf\u00e9"));
         Packet slow = inbox.seal(BOB, "node1 is up");
@@ -85,7 +85,7 @@ public class Guarantees {
      * Three neighbours bring bob's messages for four seconds, each at three quarters of its rate. So each needs three
      * full buckets, and no two can share one. Each third message overtakes two.
      */
-    private static void keepSending() {
+    private static void admitSteadyTraffic() {
         Inbox inbox = Inbox.withRealDate(CONFIG.withWindow(8).withPeerRate(12).withTotalRate(36));
         for (int round = 0; round < 36; round++) {
             List<Packet> burst = seal(inbox, BOB, 3);
@@ -109,10 +109,10 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void everyTrueMessageGetsInWithLimits() {
-        Inbox inbox = new Inbox(LIMITED);
-        for (Packet packet : seal(inbox, BOB, FLOOD)) {
+        Inbox inbox = new Inbox(LOW_RATES);
+        for (Packet packet : seal(inbox, BOB, FLOOD_MESSAGES)) {
             inbox.demandAccepted(BOB, packet);
-            inbox.pass(SECOND_MILLIS / (LIMITED.peerRate() - 1));
+            inbox.pass(SECOND_MILLIS / (LOW_RATES.peerRate() - 1));
             inbox.bringNow(BOB, packet);
         }
     }
@@ -129,8 +129,8 @@ public class Guarantees {
         inbox.startAhead(CAROL, 20L * SECOND_MILLIS);
         for (int messages : List.of(5, 200)) {
             inbox.bringTo(BOB, CAROL, inbox.seal(CAROL, "carol is up"));
-            List<Packet> life = seal(inbox, BOB, messages);
-            life.subList(messages - 5, messages).forEach(packet -> inbox.bring(BOB, packet));
+            List<Packet> beforeRestart = seal(inbox, BOB, messages);
+            beforeRestart.subList(messages - 5, messages).forEach(packet -> inbox.bring(BOB, packet));
             inbox.pass(SECOND_MILLIS / 2);
             inbox.restart(BOB);
             inbox.demandAccepted(CAROL, inbox.seal(BOB, "bob is back"));
@@ -179,7 +179,7 @@ public class Guarantees {
     @Check(rules = {})
     void noMessageGetsInTwice() {
         for (int window : WINDOWS) {
-            Inbox inbox = new Inbox(AMPLE.withWindow(window));
+            Inbox inbox = new Inbox(LOOSE_LIMITS.withWindow(window));
             List<Packet> all = seal(inbox, BOB, window + 4);
             Collections.swap(all, 0, 1);
             for (Packet packet : all) {
@@ -217,7 +217,7 @@ public class Guarantees {
         inbox.demandOwnMessageRefused();
     }
 
-    /** After a restart, only its age gives a repetition away. */
+    /** After alice's restart, she can recognise a replayed message only by its age. */
     @Example
     @Check(rules = {})
     void noMessageGetsInTwiceWithFresh() {
@@ -241,9 +241,10 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void aForgerSilencesNobodyWithLimits() {
-        forgeFirst(new Inbox(LIMITED), FLOOD);
+        forgeFirst(new Inbox(LOW_RATES), FLOOD_MESSAGES);
     }
 
+    /** Mallory sends forged copies of bob's message before it arrives. Alice must still accept the genuine one. */
     private static void forgeFirst(Inbox inbox, int forgeries) {
         List<UnaryOperator<Packet>> changes = List.of(
                 up -> Inbox.changed(up, Field.PAYLOAD),

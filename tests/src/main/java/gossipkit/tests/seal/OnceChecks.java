@@ -56,7 +56,7 @@ public class OnceChecks {
         alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
         alice.demand(Verdict.REPLAYED, MALLORY, farewell, found -> found == Verdict.ACCEPTED);
         for (List<Integer> numbers : List.of(List.of(2), List.of(1, 2, 3))) {
-            Symptoms.demandNoSecondFarewell("A3.accepted-before", SealConfig.defaults(), numbers);
+            Symptoms.demandReplayRefused("A3.accepted-before", SealConfig.defaults(), numbers);
         }
     }
 

@@ -15,12 +15,12 @@ import gossipkit.tests.seal.harness.Scene;
 import java.util.List;
 import java.util.function.Function;
 
-/** Tests a gate (the learner's class) for the classic mistakes of "seal". Other bugs are left to other checks. */
+/** Tests the learner's {@code Seal} for the classic mistakes of "seal". Other bugs are left to other checks. */
 final class Symptoms {
 
     private static final String UP = "node3 is up";
-    private static final String FAREWELL = "node3 leaves";
-    private static final int FLOOD = 8;
+    private static final String LEAVE_TEXT = "node3 leaves";
+    private static final int FLOOD_MESSAGES = 8;
     private static final int HOUR_MILLIS = 3_600_000;
 
     private Symptoms() {}
@@ -42,7 +42,7 @@ final class Symptoms {
         Scene scene = Scene.begin(SealConfig.defaults().withPeerRate(2));
         ObservedGate alice = scene.gate(ALICE);
         for (int number = 1; number <= 4; number++) {
-            if (alice.admit(MALLORY, Scene.forged(scene.message(BOB, number, UP, ageMillis), FAREWELL))
+            if (alice.admit(MALLORY, Scene.forged(scene.message(BOB, number, UP, ageMillis), LEAVE_TEXT))
                     == Verdict.ACCEPTED) {
                 return;
             }
@@ -54,16 +54,16 @@ final class Symptoms {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         earlier.forEach(number -> alice.admit(BOB, scene.message(BOB, number, UP)));
-        if (alice.admit(forger, Scene.forged(scene.message(BOB, forgedNumber, UP), FAREWELL)) == Verdict.FORGED) {
+        if (alice.admit(forger, Scene.forged(scene.message(BOB, forgedNumber, UP), LEAVE_TEXT)) == Verdict.FORGED) {
             alice.demandNotPoisoned(BOB, scene.message(BOB, 2, UP));
         }
     }
 
-    /** Mistake B: a fresh message counts as new. Bob's messages with these numbers arrive, then number 2 again. */
-    static void demandNoSecondFarewell(String clause, SealConfig config, List<Integer> numbers) {
+    /** Mistake B: a replay is accepted while it is recent. Bob's messages with these numbers arrive, then 2 again. */
+    static void demandReplayRefused(String clause, SealConfig config, List<Integer> numbers) {
         Scene scene = Scene.begin(config);
         ObservedGate alice = scene.gate(ALICE);
-        Sealed farewell = scene.message(BOB, 2, FAREWELL);
+        Sealed farewell = scene.message(BOB, 2, LEAVE_TEXT);
         for (int number : numbers) {
             if (alice.admit(BOB, number == 2 ? farewell : scene.message(BOB, number, UP)) != Verdict.ACCEPTED) {
                 return;
@@ -83,7 +83,7 @@ final class Symptoms {
         }
     }
 
-    /** Returns false for a gate that has not solved task 4, so that no later task is blamed for that. */
+    /** Returns false for a subject that has not solved task 4, so that no later task is blamed for that. */
     static boolean refusesRepetitions() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
@@ -114,15 +114,15 @@ final class Symptoms {
                 "that of the first message");
     }
 
-    /** Mistake C in {@code admit}: an old signature is accepted, by a gate that does verify signatures. */
+    /** Mistake C in {@code admit}: an old signature is accepted, by a subject that does verify signatures. */
     static void demandOldSignatureRefused() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        Sealed old = scene.message(BOB, FAREWELL);
+        Sealed old = scene.message(BOB, LEAVE_TEXT);
         alice.admit(BOB, old);
         Bytes guess = Bytes.of(new byte[old.signature().size()]);
-        if (alice.admit(MALLORY, Scene.withSignature(scene.message(BOB, FAREWELL), guess)) == Verdict.FORGED) {
-            Verdict found = alice.admit(MALLORY, Scene.withSignature(scene.message(BOB, FAREWELL), old.signature()));
+        if (alice.admit(MALLORY, Scene.withSignature(scene.message(BOB, LEAVE_TEXT), guess)) == Verdict.FORGED) {
+            Verdict found = alice.admit(MALLORY, Scene.withSignature(scene.message(BOB, LEAVE_TEXT), old.signature()));
             demandNoSymptom(
                     "S2.all-fields",
                     found == Verdict.ACCEPTED,
@@ -134,16 +134,16 @@ final class Symptoms {
     /** Mistake D: one neighbour can silence all others. Tests a flood of each kind of message. */
     static void demandHeardInFloods() {
         List<Function<Scene, Sealed>> floods = List.of(
-                scene -> Scene.forged(scene.message(CAROL, UP), FAREWELL),
+                scene -> Scene.forged(scene.message(CAROL, UP), LEAVE_TEXT),
                 scene -> scene.message(BOB, UP),
                 scene -> scene.message(BOB, 1, UP),
                 scene -> scene.message(BOB, 1, UP, HOUR_MILLIS),
-                scene -> scene.message(MALLORY, FAREWELL));
+                scene -> scene.message(MALLORY, LEAVE_TEXT));
         if (!isCarolSilenced(floods.get(0), 0)) {
             for (Function<Scene, Sealed> flood : floods) {
                 demandNoSymptom(
                         "L3.a-flood-silences-nobody",
-                        isCarolSilenced(flood, FLOOD),
+                        isCarolSilenced(flood, FLOOD_MESSAGES),
                         "ACCEPTED for carol's message, since mallory gets only 2 of the 6 tokens of a second",
                         Verdict.TOO_MUCH);
             }

@@ -53,10 +53,10 @@ public class WindowChecks {
         if (Symptoms.refusesRepetitions()) {
             SealConfig config = SealConfig.defaults();
             List<Integer> many = IntStream.rangeClosed(1, 80).boxed().toList();
-            Symptoms.demandNoSecondFarewell("A3.below-the-window", config.withWindow(3), many.subList(1, 8));
-            Symptoms.demandNoSecondFarewell("A3.below-the-window", config, List.of(2, 1_000));
-            Symptoms.demandNoSecondFarewell("A3.accepted-before", config, List.of(3, 2, 10));
-            Symptoms.demandNoSecondFarewell("A3.accepted-before", config.withWindow(100), many);
+            Symptoms.demandReplayRefused("A3.below-the-window", config.withWindow(3), many.subList(1, 8));
+            Symptoms.demandReplayRefused("A3.below-the-window", config, List.of(2, 1_000));
+            Symptoms.demandReplayRefused("A3.accepted-before", config, List.of(3, 2, 10));
+            Symptoms.demandReplayRefused("A3.accepted-before", config.withWindow(100), many);
         }
         Scene scene = Scene.begin(SealConfig.defaults().withWindow(3));
         ObservedGate alice = scene.gate(ALICE);

@@ -25,7 +25,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A: merge is a union. The removal is in a clock or a cloud, and replica a has its own adds or none. */
+    /** Mistake A: merge is a union, so removals are lost. The removed dot (add id) is in a clock or a cloud. */
     static void demandRemovalsArrive() {
         for (String adder : List.of("a", "b")) {
             Dot milk = new Dot(adder, 1);
@@ -33,9 +33,9 @@ final class Symptoms {
             SetState inCloud = state(Map.of(bread, BREAD), Map.of(), Set.of(milk, bread));
             SetState inClock = state(Map.of(bread, BREAD), Map.of(adder, 1L, "c", 1L), Set.of());
             for (SetState removal : List.of(inCloud, inClock, removed(milk))) {
-                for (List<String> own : List.of(List.<String>of(), List.of("salt", "tea"))) {
+                for (List<String> ownAdds : List.of(List.<String>of(), List.of("salt", "tea"))) {
                     SetReplica a = withMilkOf(adder);
-                    own.forEach(a::add);
+                    ownAdds.forEach(a::add);
                     demandMilkRemoved(a, milk, removal);
                 }
             }
@@ -56,31 +56,31 @@ final class Symptoms {
         }
     }
 
-    /** Mistake B: a removed element stays out. After a local or merged removal, some replica adds milk again. */
+    /** Mistake B: a removed element cannot come back. After a local or merged removal, milk is added again. */
     static void demandNewAddsArrive() {
         Consumer<SetReplica> remove = a -> a.remove(MILK);
         List<Consumer<SetReplica>> removals =
                 List.of(remove, remove.andThen(remove), a -> a.merge(removed(new Dot("b", 1))));
-        for (Dot again : List.of(new Dot("b", 2), new Dot("c", 1))) {
+        for (Dot newDot : List.of(new Dot("b", 2), new Dot("c", 1))) {
             for (Consumer<SetReplica> removal : removals) {
                 demandNoSymptom(
                         "M1.new-dot-lives",
-                        takesAfterRemoval(removal, again, BREAD) && !takesAfterRemoval(removal, again, MILK),
-                        "milk in a, since no remove has seen " + again,
+                        acceptsAddAfter(removal, newDot, BREAD) && !acceptsAddAfter(removal, newDot, MILK),
+                        "milk in a, since no remove has seen " + newDot,
                         "no milk");
             }
         }
     }
 
     /** Whether an add arrives after milk was removed. Bread is the control: refusing it too is a different bug. */
-    private static boolean takesAfterRemoval(Consumer<SetReplica> removal, Dot dot, String element) {
+    private static boolean acceptsAddAfter(Consumer<SetReplica> removal, Dot dot, String element) {
         SetReplica a = withMilkOf("b");
         removal.accept(a);
         a.merge(added(dot, element));
         return a.elements().contains(element);
     }
 
-    /** Mistake C: a gap in the deltas is closed. An add is overtaken by a near or far add, a removal, or many adds. */
+    /** Mistake C: add b:2 is taken as seen because later deltas overtook it: one add, a removal, or many adds. */
     static void demandLateAddsArrive() {
         List<List<SetState>> overtakers = List.of(
                 List.of(added(new Dot("b", 3), BREAD)),
@@ -89,16 +89,16 @@ final class Symptoms {
                 IntStream.range(3, 23)
                         .mapToObj(number -> added(new Dot("b", number), "item" + number))
                         .toList());
-        if (takesLateAdd(List.of())) {
+        if (acceptsLateAdd(List.of())) {
             for (List<SetState> deltas : overtakers) {
                 demandNoSymptom(
-                        "M2", !takesLateAdd(deltas), "tea in a, which had not been told of b:2 before", "no tea");
+                        "M2", !acceptsLateAdd(deltas), "tea in a, which had not been told of b:2 before", "no tea");
             }
         }
     }
 
     /** The calls while the gap is open give the subject a chance to compact its state. */
-    private static boolean takesLateAdd(List<SetState> overtakers) {
+    private static boolean acceptsLateAdd(List<SetState> overtakers) {
         SetReplica a = withMilkOf("b");
         overtakers.forEach(a::merge);
         a.add("salt");
@@ -118,7 +118,7 @@ final class Symptoms {
             a.merge(removed(new Dot("a", 3)));
             demandNumberAbove(3, a);
         }
-        SetReplica restarted = newRun();
+        SetReplica restarted = newReplica();
         restarted.merge(state(Map.of(new Dot("a", 1), MILK), Map.of("a", 12L), Set.of()));
         if (restarted.state().seen(new Dot("a", 12))) {
             demandNumberAbove(12, restarted);
@@ -131,21 +131,21 @@ final class Symptoms {
         for (SetState state :
                 Stream.of(a.add(element), a.state()).filter(Objects::nonNull).toList()) {
             state.alive()
-                    .forEach((dot, its) -> demandNoSymptom(
+                    .forEach((dot, itsElement) -> demandNoSymptom(
                             "E3",
-                            its.equals(element) && dot.replica().equals("a") && dot.number() <= highest,
+                            itsElement.equals(element) && dot.replica().equals("a") && dot.number() <= highest,
                             "the dot a:" + (highest + 1) + " for " + element,
                             dot + " once more"));
         }
     }
 
-    private static SetReplica newRun() {
+    private static SetReplica newReplica() {
         Subject.rehearsed();
         return Subject.make(SetReplica.class, "a");
     }
 
     private static SetReplica withMilkOf(String adder) {
-        SetReplica a = newRun();
+        SetReplica a = newReplica();
         if (adder.equals("a")) {
             a.add(MILK);
         } else {

@@ -3,6 +3,5 @@ package gossipkit.tests.simulation;
 /** Wraps a simulated message for a process that runs several members. Like a port number, it adds no bytes. */
 public interface Envelope {
 
-    /** The message that the member sent. */
     Object content();
 }

@@ -43,8 +43,8 @@ public class DigestChecks {
     /** With chosen hashes, no salt can make y a false positive. */
     private static final List<Item> X_AND_Y = List.of(Item.chosen("x", 0, 0), Item.chosen("y", 25, 0));
 
-    private static final Set<Bytes> X = Item.setOf(X_AND_Y.subList(0, 1));
-    private static final Set<Bytes> Y = Item.setOf(X_AND_Y.subList(1, 2));
+    private static final Set<Bytes> ONLY_X = Item.setOf(X_AND_Y.subList(0, 1));
+    private static final Set<Bytes> ONLY_Y = Item.setOf(X_AND_Y.subList(1, 2));
     private static final Set<Bytes> BOTH = Item.setOf(X_AND_Y);
     private static final Set<Bytes> MEALS = Item.setOf(Item.named("cake", "soup", "tea", "milk", "fish"));
     private static final double RATE = 1e-6;
@@ -54,13 +54,13 @@ public class DigestChecks {
     @Check(rules = {"D1", "D3"})
     void whatIsNotInTheDigestIsLacking() {
         Transcript run = begin();
-        Filter digest = run.sketch("a").digest(X, RATE);
+        Filter digest = run.sketch("a").digest(ONLY_X, RATE);
         demand("D1.shape", digest != null, "a digest", "null");
         Set<Bytes> found = run.sketch("b").lacking(digest, BOTH);
-        boolean surplus = found != null && !Y.containsAll(found);
+        boolean surplus = found != null && !ONLY_Y.containsAll(found);
         demand(
                 surplus ? "D3.not-lacking-if-all-are-set" : "D3.a-clear-position-means-lacking",
-                Y.equals(found),
+                ONLY_Y.equals(found),
                 "lacking({x, y}) against a digest of x: {y}",
                 Texts.items(found));
     }
@@ -87,7 +87,7 @@ public class DigestChecks {
     @Example
     @Check(rules = {"D1", "D2"})
     void noSaltEverComesBack() {
-        demandNewSalts(Awkward.SIZES.get(Awkward.SIZES.size() - 1), a -> a.digest(X, 0.1));
+        demandNewSalts(Awkward.SIZES.get(Awkward.SIZES.size() - 1), a -> a.digest(ONLY_X, 0.1));
     }
 
     /**
@@ -105,22 +105,22 @@ public class DigestChecks {
         Set<Bytes> held = Item.setOf(Item.numbered("item", 100));
         Set<Bytes> others = Item.setOf(Item.numbered("other", 100));
         Filter first = a.digest(held, 0.1);
-        Set<Bytes> shown = answer(b, first, others);
+        Set<Bytes> reported = answer(b, first, others);
         // A digest of another shape may be full, and then hides items with every salt.
-        boolean fits = first != null && first.shape().equals(new Shape(480, 3));
+        boolean hasCorrectShape = first != null && first.shape().equals(new Shape(480, 3));
         demand(
-                fits ? "D3.a-clear-position-means-lacking" : "D1.shape",
-                !shown.isEmpty(),
+                hasCorrectShape ? "D3.a-clear-position-means-lacking" : "D1.shape",
+                !reported.isEmpty(),
                 "most of 100 other items to be lacking",
                 "none");
         Optional<Bytes> hidden =
-                others.stream().filter(item -> !shown.contains(item)).findFirst();
+                others.stream().filter(item -> !reported.contains(item)).findFirst();
         for (int round = 0;
                 hidden.isPresent()
                         && answer(b, a.digest(held, 0.1), Set.of(hidden.get())).isEmpty(); ) {
             String expected = Texts.item(hidden.get()) + " to be lacking in one of the next " + ROUNDS + " digests";
             demand(
-                    fits ? "D2.the-salt-moves-the-bits" : "D1.shape",
+                    hasCorrectShape ? "D2.the-salt-moves-the-bits" : "D1.shape",
                     ++round < ROUNDS,
                     expected,
                     "it is a false positive in all of them: a never gets it");
@@ -135,11 +135,11 @@ public class DigestChecks {
         Filter filterBefore = a.filter();
         Registers registersBefore = a.registers();
         demandRefused("digest(null, rate)", () -> a.digest(null, RATE));
-        Filter digest = a.digest(X, RATE);
+        Filter digest = a.digest(ONLY_X, RATE);
         Differences.demandEqual(
                 "R1",
                 "the same digest as without the call with null",
-                run.sketch("b").digest(X, RATE),
+                run.sketch("b").digest(ONLY_X, RATE),
                 digest);
         for (Set<Bytes> items : Arrays.asList(BOTH, Set.<Bytes>of(), null)) {
             demandRefused("lacking(null, " + Texts.items(items) + ")", () -> a.lacking(null, items));
@@ -162,7 +162,7 @@ public class DigestChecks {
         Transcript run = begin();
         Sketch a = run.sketch("a");
         Sketch b = run.sketch("b");
-        List<Set<Bytes>> sets = List.of(MEALS, BOTH, MEALS, X);
+        List<Set<Bytes>> sets = List.of(MEALS, BOTH, MEALS, ONLY_X);
         List<Filter> digests = sets.stream().map(items -> a.digest(items, RATE)).toList();
         for (int index = 0; index < sets.size(); index++) {
             String what = "digest number " + (index + 1) + " of b, as that of a for an equal set in reverse order";
@@ -171,9 +171,9 @@ public class DigestChecks {
             Differences.demandEqual("R2", what, digests.get(index), b.digest(new LinkedHashSet<>(reversed), RATE));
         }
         Set<Bytes> first = answer(b, digests.get(3), BOTH);
-        String then = Texts.items(first);
+        String firstAsText = Texts.items(first);
         b.lacking(digests.get(3), MEALS);
-        demandEqual("R2", "the first answer of lacking, read again after the second", then, Texts.items(first));
+        demandEqual("R2", "the first answer of lacking, read again after the second", firstAsText, Texts.items(first));
     }
 
     private static Transcript begin() {
@@ -186,6 +186,7 @@ public class DigestChecks {
         return answer;
     }
 
+    /** Fails if a salt repeats. It counts as classic mistake D only if two digests in a row share it. */
     private static void demandNewSalts(int digests, Function<Sketch, Filter> nextDigest) {
         Sketch a = Transcript.begin(Step.SMALL).sketch("a");
         List<Long> salts = new ArrayList<>();

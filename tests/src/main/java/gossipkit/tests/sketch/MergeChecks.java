@@ -38,9 +38,9 @@ public class MergeChecks {
     @Check(rules = {"M1", "M2", "M3"})
     void twoSketchesMergeIntoThatOfTheUnion() {
         Transcript run = Transcript.begin(Step.SMALL);
-        Sketch a = holding(run.sketch("a"), "cake", "soup");
-        Sketch b = holding(run.sketch("b"), "soup", "tea");
-        Sketch union = holding(run.sketch("union"), "cake", "soup", "tea");
+        Sketch a = withItems(run.sketch("a"), "cake", "soup");
+        Sketch b = withItems(run.sketch("b"), "soup", "tea");
+        Sketch union = withItems(run.sketch("union"), "cake", "soup", "tea");
         demandEqual("M3.true-if-it-fits", "the result of merge", true, a.merge(b.filter(), b.registers()));
         Filter merged = a.filter();
         demand("M1.no-bit-is-lost", !EMPTY.equals(merged), "a filter with the bits of three items", "no bits set");
@@ -62,8 +62,8 @@ public class MergeChecks {
         demandEqual("M3.true-if-it-fits", "the result of the first merge", true, fits);
         for (int precision : List.of(4, 10, 12)) {
             Transcript run = Transcript.begin(Step.SMALL.withPrecision(precision));
-            Sketch own = holding(run.sketch("a"), "cake", "soup");
-            Sketch other = holding(run.sketch("b"), "soup", "tea", "milk");
+            Sketch own = withItems(run.sketch("a"), "cake", "soup");
+            Sketch other = withItems(run.sketch("b"), "soup", "tea", "milk");
             demandNoSum(own, other.filter(), other.registers());
             for (String rank : List.of("06", "03", "06", "0c")) {
                 demandNoSum(own, other.filter(), new Registers(Bytes.parse(rank.repeat(1 << precision))));
@@ -71,7 +71,7 @@ public class MergeChecks {
         }
     }
 
-    /** A merge with OR also gives more than the higher rank, but its count does not grow without end. */
+    /** Fails only above the bitwise OR of both ranks: OR is a lesser bug, since its ranks do not grow without end. */
     private static void demandNoSum(Sketch sketch, Filter filter, Registers registers) {
         byte[] before = sketch.registers().ranks().toArray();
         byte[] given = registers.ranks().toArray();
@@ -132,7 +132,7 @@ public class MergeChecks {
         }
     }
 
-    private static Sketch holding(Sketch sketch, String... items) {
+    private static Sketch withItems(Sketch sketch, String... items) {
         Item.named(items).forEach(item -> sketch.add(item.bytes()));
         return sketch;
     }

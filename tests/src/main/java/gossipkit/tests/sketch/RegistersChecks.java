@@ -33,10 +33,11 @@ public class RegistersChecks {
     void anItemPutsItsRankIntoItsRegister() {
         Registers found = afterAdding(4, 0x5200_0000_0000_0000L);
         int rank = found == null ? 0 : rankIn(found, 5);
-        boolean elsewhere = found != null && rank == 0 && found.ranks().hex().matches(".*[^0].*");
+        boolean inWrongRegister =
+                found != null && rank == 0 && found.ranks().hex().matches(".*[^0].*");
         Registers expected = new Registers(Bytes.parse("00".repeat(5) + "03" + "00".repeat(10)));
         String what = "registers() after add(x), whose first begins with the bits 0101 0010";
-        Differences.demandEqual(elsewhere ? "H1" : Differences.clauseOfRank(4, 3, rank), what, expected, found);
+        Differences.demandEqual(inWrongRegister ? "H1" : Differences.clauseOfRank(4, 3, rank), what, expected, found);
     }
 
     /**
@@ -58,12 +59,11 @@ public class RegistersChecks {
         }
     }
 
-    /** The register is empty at first, and then gets higher ranks. */
     private static void demandRegisterBitsNotCounted(int precision, int register) {
-        int rest = Long.SIZE - precision;
+        int rankBits = Long.SIZE - precision;
         List<Integer> ranks = List.of(1, 3, 30);
         List<Item> items = ranks.stream()
-                .map(rank -> Item.chosen("x" + rank, (long) register << rest | 1L << (rest - rank) | 1, 1))
+                .map(rank -> Item.chosen("x" + rank, (long) register << rankBits | 1L << (rankBits - rank) | 1, 1))
                 .toList();
         Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision), Item.hasherOf(items))
                 .sketch("a");

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * Looks for SWIM's classic mistake B, a refutation without a higher incarnation. Each instance is one way to send a
  * member accusations, which are claims about itself that it must refute.
  *
+ * @param others the number of peers that the member knows
  * @param ahead how far each accusation is above the member's incarnation, as after a restart
  * @param before what happens before each accusation
  */
@@ -44,7 +45,7 @@ record Accusations(
     /** The incarnations at which the member said that it is ALIVE: in the call, and in the period after it. */
     private record Answer(MemberUpdate accusation, List<Long> atOnce, List<Long> later) {
 
-        boolean loses(List<Long> said) {
+        boolean failsToRefute(List<Long> said) {
             return !said.isEmpty() && Collections.max(said) <= accusation.incarnation();
         }
     }
@@ -62,7 +63,7 @@ record Accusations(
             new Accusations(4, Carrier.SYNC, state, 1, joins, Arrival.ALONE).judge(1, 2);
             new Accusations(4, Carrier.GOSSIP, state, 1000, nothing, Arrival.ALONE).judge(1, 2);
         }
-        List<Function<SoloMember, Actions>> pasts = List.of(
+        List<Function<SoloMember, Actions>> earlierCalls = List.of(
                 nothing,
                 SoloMember::nextTick,
                 member -> member.answeredTicks(12),
@@ -71,7 +72,7 @@ record Accusations(
                 member -> member.updateMetadata("role", "leader"));
         for (int others : List.of(0, 1, 20)) {
             SymptomSearch.inEach(
-                    pasts,
+                    earlierCalls,
                     past -> new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past, Arrival.ALONE)
                             .judge(1, 2));
         }
@@ -79,18 +80,18 @@ record Accusations(
     }
 
     /**
-     * Plays one run for each number of accusations. A member that ignores an accusation (another bug) may still send
-     * its old claim, so an answer counts as a refutation only if it differs without the last accusation.
+     * Plays one run for each count of accusations. A member that ignores an accusation (another bug) may still send its
+     * old claim. So an answer counts as a refutation only if the run without the last accusation gives another.
      */
     private void judge(int... counts) {
         for (int count : counts) {
             Answer answer = play(count, true);
-            if (answer.loses(answer.atOnce()) || answer.loses(answer.later())) {
+            if (answer.failsToRefute(answer.atOnce()) || answer.failsToRefute(answer.later())) {
                 Answer unaccused = play(count, false);
-                boolean waits = answer.atOnce().equals(unaccused.atOnce());
-                List<Long> said = waits ? answer.later() : answer.atOnce();
-                if (answer.loses(said) && !answer.equals(unaccused)) {
-                    // A report draws the last run.
+                boolean refutesLater = answer.atOnce().equals(unaccused.atOnce());
+                List<Long> said = refutesLater ? answer.later() : answer.atOnce();
+                if (answer.failsToRefute(said) && !answer.equals(unaccused)) {
+                    // Plays the failing run again, because the report shows the last run.
                     play(count, true);
                     throw new RuleBroken(
                                     "S1.one-above-the-claim",
@@ -110,20 +111,20 @@ record Accusations(
             member.learns(Peer.numbers(2, others + 1));
         }
         for (int earlier = 1; earlier < count; earlier++) {
-            deliver(member, prepare(member));
+            deliver(member, nextAccusation(member));
         }
-        MemberUpdate accusation = prepare(member);
+        MemberUpdate accusation = nextAccusation(member);
         List<Long> atOnce =
-                said(member, withLastAccusation ? deliver(member, accusation) : deliver(member), accusation);
+                announcedBy(member, withLastAccusation ? deliver(member, accusation) : deliver(member), accusation);
         if (atOnce.stream().anyMatch(said -> said > accusation.incarnation())) {
             return new Answer(accusation, atOnce, List.of());
         }
         Actions later = member.advance(member.config().probeInterval()).and(member.tick());
-        return new Answer(accusation, atOnce, said(member, later, accusation));
+        return new Answer(accusation, atOnce, announcedBy(member, later, accusation));
     }
 
     /** Returns the next accusation. An ALIVE claim needs other metadata to be an accusation (rule S4). */
-    private MemberUpdate prepare(SoloMember member) {
+    private MemberUpdate nextAccusation(SoloMember member) {
         Actions.ifWritten(() -> before.apply(member));
         Peer self = arrival == Arrival.WITH_OLD_ADDRESS ? member.self().moved() : member.self();
         Map<String, String> metadata = state == MemberState.ALIVE
@@ -143,7 +144,7 @@ record Accusations(
         return member.receive(sender, carrier.message(member.self(), sender, all.toArray(MemberUpdate[]::new)));
     }
 
-    private static List<Long> said(SoloMember member, Actions actions, MemberUpdate accusation) {
+    private static List<Long> announcedBy(SoloMember member, Actions actions, MemberUpdate accusation) {
         return actions.transmissionsAbout(member.self()).stream()
                 .filter(claim -> claim.state() == MemberState.ALIVE && !claim.equals(accusation))
                 .map(MemberUpdate::incarnation)

@@ -24,7 +24,7 @@ final class CallTour {
 
     private static final Peer SENDER = Peer.number(2);
     private static final Peer TARGET = Peer.number(3);
-    private static final Peer UNSTEADY = Peer.number(5);
+    private static final Peer CHANGING = Peer.number(5);
 
     private final SoloMember member;
     private final BiConsumer<String, Actions> observer;
@@ -84,10 +84,10 @@ final class CallTour {
         member.learns(others);
         for (MemberState from : MemberState.values()) {
             for (MemberState to : MemberState.values()) {
-                receive(SENDER, Peer.gossip(UNSTEADY.claim(from, nextIncarnation())));
-                receive(SENDER, Peer.gossip(UNSTEADY.claim(to, incarnation)));
-                receive(SENDER, Peer.gossip(UNSTEADY.claim(from, nextIncarnation())));
-                receive(UNSTEADY.moved(), Peer.gossip(UNSTEADY.moved().claim(to, nextIncarnation())));
+                receive(SENDER, Peer.gossip(CHANGING.claim(from, nextIncarnation())));
+                receive(SENDER, Peer.gossip(CHANGING.claim(to, incarnation)));
+                receive(SENDER, Peer.gossip(CHANGING.claim(from, nextIncarnation())));
+                receive(CHANGING.moved(), Peer.gossip(CHANGING.moved().claim(to, nextIncarnation())));
             }
         }
     }
@@ -103,11 +103,11 @@ final class CallTour {
         receive(SENDER, SENDER.pingReq(1, stranger));
         for (MemberState state : MemberState.values()) {
             receive(SENDER, Peer.gossip(member.self().claim(state, nextIncarnation())));
-            receive(SENDER, Peer.gossip(UNSTEADY.claim(state, nextIncarnation())));
-            receive(UNSTEADY, UNSTEADY.ping(incarnation));
-            receive(SENDER, SENDER.pingReq(incarnation, UNSTEADY));
+            receive(SENDER, Peer.gossip(CHANGING.claim(state, nextIncarnation())));
+            receive(CHANGING, CHANGING.ping(incarnation));
+            receive(SENDER, SENDER.pingReq(incarnation, CHANGING));
         }
-        receive(SENDER, Peer.gossip(member.self().suspect(0), UNSTEADY.alive(0)));
+        receive(SENDER, Peer.gossip(member.self().suspect(0), CHANGING.alive(0)));
         call("a PingReq whose target is silent", () -> member.receive(SENDER, SENDER.pingReq(2, TARGET)));
     }
 
@@ -133,13 +133,13 @@ final class CallTour {
                 .reduce(actions, Actions::and);
     }
 
-    private void call(String words, Supplier<Actions> call) {
-        observe(words, Actions.ifWritten(call));
+    private void call(String description, Supplier<Actions> call) {
+        observe(description, Actions.ifWritten(call));
     }
 
-    private void observe(String words, Actions actions) {
+    private void observe(String description, Actions actions) {
         observer.accept(
-                words,
+                description,
                 actions.and(
                         Actions.ifWritten(() -> member.advance(member.config().probeInterval()))));
     }

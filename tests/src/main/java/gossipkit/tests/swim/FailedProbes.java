@@ -30,11 +30,13 @@ final class FailedProbes {
      *
      * @param actions those from the tick with the Ping until the target's state changed
      * @param hadCandidate whether another member is ALIVE, and so could have relayed
-     * @param askedRelay whether a third member got a PingReq in a probe of the target since that last became ALIVE
+     * @param askedRelay whether a third member got a PingReq in a probe of the target since it last became ALIVE
      */
     record Failure(Peer target, MemberState state, Actions actions, boolean hadCandidate, boolean askedRelay) {}
 
-    private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
+    /** Suspicions last so long that nobody dies. */
+    private static final GossipConfig CONFIG = GossipConfig.defaults().withSuspicionMultiplier(1000);
+
     private static final int PROBES = 7;
 
     private final SoloMember member;
@@ -53,23 +55,24 @@ final class FailedProbes {
     /** Short runs with no relay, with one, and with enough. */
     static void playAmongFew(int task, Consumer<Failure> judge) {
         for (int others : List.of(1, 2, 5)) {
-            new FailedProbes(task, 0, PATIENT, others, judge).play(0);
+            new FailedProbes(task, 0, CONFIG, others, judge).play(0);
         }
     }
 
     /** No run has indirectProbes 1, where one relay too few would look like no indirect probe. */
     static void play(int task, long stream, Consumer<Failure> judge) {
-        new FailedProbes(task, stream, PATIENT, 5, judge).play(130);
-        new FailedProbes(task, stream, PATIENT, 2, judge).play(0);
-        new FailedProbes(task, stream, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
+        // The number before the judge counts the peers. The argument of play counts periods without a failure.
+        new FailedProbes(task, stream, CONFIG, 5, judge).play(130);
+        new FailedProbes(task, stream, CONFIG, 2, judge).play(0);
+        new FailedProbes(task, stream, CONFIG.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
                 .play(0);
-        new FailedProbes(task, stream, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
+        new FailedProbes(task, stream, CONFIG.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
                 .play(0);
-        new FailedProbes(task, stream, PATIENT.withMaxPiggyback(2), 70, judge).play(0);
-        GossipConfig fast = PATIENT.withProbeTimeout(Duration.ofMillis(30)).withProbeInterval(Duration.ofMillis(100));
+        new FailedProbes(task, stream, CONFIG.withMaxPiggyback(2), 70, judge).play(0);
+        GossipConfig fast = CONFIG.withProbeTimeout(Duration.ofMillis(30)).withProbeInterval(Duration.ofMillis(100));
         new FailedProbes(task, stream, fast, 3, judge).play(0);
         for (MemberState state : List.of(MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT)) {
-            FailedProbes run = new FailedProbes(task, stream, PATIENT, 3, judge);
+            FailedProbes run = new FailedProbes(task, stream, CONFIG, 3, judge);
             List<Peer> failed = Peer.numbers(10, 17);
             run.member.among(failed).receive(Peer.number(2), Peer.sync(Peer.claims(failed, state, 0)));
             run.play(0);
@@ -80,27 +83,27 @@ final class FailedProbes {
         lastTick = member.tick();
         Pinged.in(lastTick, "P1.one-ping-per-tick");
         for (int probe = 0; probe < PROBES; probe++) {
-            fail(target -> Actions.NONE);
+            ignoreNextPing(target -> Actions.NONE);
         }
-        recover();
+        reviveAll();
         for (int period = 0; period <= calmPeriods; period++) {
-            answer();
+            ackAndTick();
         }
         Peer extra = Peer.number(others.size() + 2);
-        fail(target -> Actions.NONE);
-        recover();
+        ignoreNextPing(target -> Actions.NONE);
+        reviveAll();
         // Above 127, two equal Longs are not the same object.
         incarnation += 200;
         member.learns(others, incarnation);
-        answer();
-        fail(target -> member.receive(target, target.ping(1)));
-        fail(target -> member.receive(extra, extra.pingReq(1, target.another())));
-        fail(target -> member.receive(extra, extra.ack(0)));
-        fail(target -> member.receive(extra, Peer.gossip(member.accusation())));
-        // Among fewer, a member that draws its relays before it filters them might be left with none.
+        ackAndTick();
+        ignoreNextPing(target -> member.receive(target, target.ping(1)));
+        ignoreNextPing(target -> member.receive(extra, extra.pingReq(1, target.another())));
+        ignoreNextPing(target -> member.receive(extra, extra.ack(0)));
+        ignoreNextPing(target -> member.receive(extra, Peer.gossip(member.accusation())));
+        // In a smaller cluster, code that picks relays first and filters them later might be left with none.
         if (others.size() > 3) {
             for (MemberState state : MemberState.values()) {
-                fail(target -> member.receive(target.another(), Peer.gossip(extra.claim(state, 0))));
+                ignoreNextPing(target -> member.receive(target.another(), Peer.gossip(extra.claim(state, 0))));
             }
         }
     }
@@ -109,14 +112,14 @@ final class FailedProbes {
         return Pinged.all(lastTick).findFirst();
     }
 
-    private void answer() {
+    private void ackAndTick() {
         ping().ifPresent(ping -> member.receive(ping.target(), ping.ack()));
         lastTick = member.nextTick();
     }
 
     /** Makes every peer that is no longer ALIVE in the member's view refute. */
-    private void recover() {
-        Set<MemberId> alive = alive();
+    private void reviveAll() {
+        Set<MemberId> alive = aliveOthers();
         List<Peer> suspects =
                 others.stream().filter(peer -> !alive.contains(peer.id())).toList();
         if (!suspects.isEmpty()) {
@@ -124,15 +127,14 @@ final class FailedProbes {
             suspects.forEach(peer -> relayed.remove(peer.id()));
         }
         if (ping().filter(ping -> suspects.contains(ping.target())).isPresent()) {
-            answer();
+            ackAndTick();
         }
     }
 
-    /** Leaves a Ping to an ALIVE member unanswered. */
-    private void fail(Function<Peer, Actions> meanwhile) {
-        recover();
+    private void ignoreNextPing(Function<Peer, Actions> meanwhile) {
+        reviveAll();
         for (int skipped = 0; skipped < 2 && target().isEmpty(); skipped++) {
-            answer();
+            ackAndTick();
         }
         target().ifPresent(target -> {
             Actions actions = lastTick.and(Actions.ifWritten(() -> meanwhile.apply(target)))
@@ -146,7 +148,8 @@ final class FailedProbes {
     }
 
     private Optional<Peer> target() {
-        return ping().map(Pinged::target).filter(peer -> others.contains(peer) && alive().contains(peer.id()));
+        return ping().map(Pinged::target)
+                .filter(peer -> others.contains(peer) && aliveOthers().contains(peer.id()));
     }
 
     private boolean judgeIfFailed(Peer target, Actions actions) {
@@ -154,8 +157,8 @@ final class FailedProbes {
             relayed.add(target.id());
         }
         Optional<MemberState> state = member.state(target).filter(held -> held != MemberState.ALIVE);
-        state.ifPresent(held ->
-                judge.accept(new Failure(target, held, actions, !alive().isEmpty(), relayed.contains(target.id()))));
+        state.ifPresent(held -> judge.accept(
+                new Failure(target, held, actions, !aliveOthers().isEmpty(), relayed.contains(target.id()))));
         return state.isPresent();
     }
 
@@ -164,8 +167,7 @@ final class FailedProbes {
                 && !address.equals(member.self().address());
     }
 
-    /** The others that are ALIVE in the view. */
-    private Set<MemberId> alive() {
+    private Set<MemberId> aliveOthers() {
         return member.allMembers().stream()
                 .filter(one -> one.state() == MemberState.ALIVE
                         && !one.id().equals(member.self().id()))

@@ -50,17 +50,17 @@ enum Growth {
         }
     };
 
-    private static final int FEW = 36;
-    private static final int MANY = 260;
+    private static final int SMALL = 36;
+    private static final int LARGE = 260;
 
-    /** @param drains whether it has a calm period for each member, which empties the queue under the default settings */
+    /** @param drains whether the tour idles one period per member, which empties the queue under default settings */
     private record Tour(GossipConfig config, int others, boolean drains) {}
 
     /** Under the lowest settings, slow growth stands out, and a large cluster costs least. */
     private static final List<Tour> TOURS = List.of(
-            new Tour(GossipConfig.defaults(), FEW, true),
+            new Tour(GossipConfig.defaults(), SMALL, true),
             new Tour(GossipConfig.defaults().withFanout(4).withIndirectProbes(2).withMaxPiggyback(2), 50, false),
-            new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), MANY, false));
+            new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), LARGE, false));
 
     private final String clause;
     private final String unit;
@@ -100,14 +100,14 @@ enum Growth {
         return tooHigh;
     }
 
-    /** Plays the large cluster last, and stops at the symptom, so that the report draws that call. */
+    /** Plays the large cluster last, and stops at the symptom, so that the report shows that call. */
     private void compareSizes(Tour tour) {
-        int ofFew = largest(tour, FEW);
-        int ofMiddle = largest(tour, middleSize);
+        int smallMax = largest(tour, SMALL);
+        int middleMax = largest(tour, middleSize);
         // A fifth more may be chance: random draws repeat a member more often among few.
-        int limit = Math.max(tolerated(tour.config()), Math.max(ofFew + ofFew / 5, ofMiddle));
+        int limit = Math.max(tolerated(tour.config()), Math.max(smallMax + smallMax / 5, middleMax));
         // The smaller size first: among many, a flood may reach the step limit before it can be counted.
-        for (int others : List.of(100, MANY)) {
+        for (int others : List.of(100, LARGE)) {
             play(
                     tour,
                     others,
@@ -116,7 +116,7 @@ enum Growth {
                             amount(actions) > limit,
                             "a number of " + unit + " that does not grow with the cluster",
                             amount(actions) + " " + unit + " after " + call + ", in a run that began with " + others
-                                    + " other members; at most " + ofFew + " in the same run with " + FEW));
+                                    + " other members; at most " + smallMax + " in the same run with " + SMALL));
         }
     }
 

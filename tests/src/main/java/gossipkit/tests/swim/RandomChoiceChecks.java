@@ -45,7 +45,7 @@ public class RandomChoiceChecks {
     private static final Peer STRANGER = Peer.number(99);
 
     /** No suspect dies, and messages are small. Periods are short, since an idle timer may fire every 10 ms. */
-    private static final GossipConfig PATIENT = GossipConfig.defaults()
+    private static final GossipConfig CONFIG = GossipConfig.defaults()
             .withProbeTimeout(Duration.ofMillis(50))
             .withProbeInterval(Duration.ofMillis(100))
             .withSuspicionMultiplier(1000)
@@ -54,8 +54,9 @@ public class RandomChoiceChecks {
     @Property(tries = 1)
     @Check(task = "probe_cycle", rules = "P1.shuffled-again", falseAlarm = Draws.FALSE_ALARM)
     void theNextTargetCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
+        // Here and below, the number is how many peers the member picks in each call.
         Draws.assertRandom("ticks", 1, seed, stream -> {
-            SoloMember member = start(PATIENT, stream).forTask(PROBE_CYCLE).among(OTHERS);
+            SoloMember member = start(CONFIG, stream).forTask(PROBE_CYCLE).among(OTHERS);
             // The order of the first pass is unspecified.
             pingedIn(member, OTHERS.size());
             return () -> new Draw(pingedIn(member, 1));
@@ -66,7 +67,7 @@ public class RandomChoiceChecks {
     @Property(tries = 1)
     @Check(task = "probe_cycle", rules = "P1.shuffled-again", falseAlarm = 1e-15)
     void threeMembersAreProbedInEveryOrder(@ForAll @IntRange(max = 1000) int seed) {
-        SoloMember member = start(PATIENT, seed).forTask(PROBE_CYCLE).among(Peer.numbers(2, 4));
+        SoloMember member = start(CONFIG, seed).forTask(PROBE_CYCLE).among(Peer.numbers(2, 4));
 
         List<List<String>> orders = Stream.generate(() -> pingedIn(member, 3))
                 .limit(200)
@@ -86,12 +87,12 @@ public class RandomChoiceChecks {
     @Check(task = "indirect_probe", rules = "P4.random-relays", falseAlarm = Draws.FALSE_ALARM)
     void theNextRelaysCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("probes", 2, seed, stream -> {
-            SoloMember member = start(PATIENT.withIndirectProbes(2), stream)
+            SoloMember member = start(CONFIG.withIndirectProbes(2), stream)
                     .forTask(INDIRECT_PROBE)
                     .among(OTHERS);
             return () -> {
                 Actions tick = member.nextTick();
-                Actions atTimeout = member.advance(PATIENT.probeTimeout().plusMillis(1));
+                Actions atTimeout = member.advance(CONFIG.probeTimeout().plusMillis(1));
                 Pinged.all(tick).forEach(ping -> member.receive(ping.target(), ping.ack()));
                 return new Draw(atTimeout.receivers(PingReq.class), tick.receivers(Ping.class));
             };
@@ -102,7 +103,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G3.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfGossipCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("ticks", 2, seed, stream -> {
-            SoloMember member = start(PATIENT.withFanout(3), stream).among(OTHERS);
+            SoloMember member = start(CONFIG.withFanout(3), stream).among(OTHERS);
             AtomicLong incarnation = new AtomicLong();
             return () -> {
                 member.receive(STRANGER, Peer.gossip(OTHERS.get(0).alive(incarnation.incrementAndGet())));
@@ -116,7 +117,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G4.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfMetadataCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("calls of updateMetadata", 2, seed, stream -> {
-            SoloMember member = start(PATIENT.withFanout(2), stream).among(OTHERS);
+            SoloMember member = start(CONFIG.withFanout(2), stream).among(OTHERS);
             return () -> {
                 member.answeredTick();
                 return new Draw(
@@ -129,7 +130,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G4.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfARefutationCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("refutations", 2, seed, stream -> {
-            SoloMember member = start(PATIENT.withFanout(3), stream).among(OTHERS);
+            SoloMember member = start(CONFIG.withFanout(3), stream).among(OTHERS);
             AtomicLong incarnation = new AtomicLong();
             return () -> {
                 member.answeredTick();
@@ -174,7 +175,7 @@ public class RandomChoiceChecks {
     private static void assertSuspectIsTold(String clause, String calls, Function<SoloMember, Actions> call) {
         List<Peer> suspects = Peer.numbers(6, 8);
         boolean isTold = IntStream.range(0, 50).anyMatch(stream -> {
-            SoloMember member = start(PATIENT, stream).among(Peer.numbers(2, 8));
+            SoloMember member = start(CONFIG, stream).among(Peer.numbers(2, 8));
             member.receive(STRANGER, Peer.sync(Peer.claims(suspects, MemberState.SUSPECT, 0)));
             List<String> told = call.apply(member).receivers(Gossip.class);
             boolean hasAnotherBug =

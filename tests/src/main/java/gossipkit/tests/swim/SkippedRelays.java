@@ -22,13 +22,13 @@ final class SkippedRelays {
      */
     static void demandNoneExceptByChance(LongConsumer run) {
         Runnable usual = () -> run.accept(0);
-        if (symptomOf(usual).isPresent() && repeats(run)) {
-            // A report draws the last run.
+        if (symptomOf(usual).isPresent() && failsWithOtherStreams(run)) {
+            // Throws the symptom. The run is played again because the report shows the last run.
             usual.run();
         }
     }
 
-    private static boolean repeats(LongConsumer run) {
+    private static boolean failsWithOtherStreams(LongConsumer run) {
         return LongStream.rangeClosed(1, CONTROL_RUNS)
                 .allMatch(stream -> symptomOf(() -> RunState.withDefaultSeed(() -> run.accept(stream)))
                         .isPresent());

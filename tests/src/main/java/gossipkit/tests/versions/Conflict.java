@@ -19,14 +19,13 @@ import java.util.function.Consumer;
 
 /**
  * Tests for the classic mistakes of the lab "versions" in one situation: replica b holds the value 01, which a client
- * has seen, and 02, which it has not. Other wrong results are left to other checks.
- *
- * @param seen the context that the client has read
+ * has read with the context {@code seen}, and 02, which it has not. Other wrong results are left to other checks.
  */
 record Conflict(Register b, Context seen) {
 
     /** Runs the demand on conflicts of few and of many values, all written at replica b. */
     static void atOneReplica(Consumer<Conflict> demand) {
+        // The arguments: where 01 is written, where 02 is written, and how many more values b gets.
         play("b", "b", 0, demand);
         play("b", "b", 10, demand);
     }
@@ -38,13 +37,13 @@ record Conflict(Register b, Context seen) {
         play("a", "c", 0, demand);
     }
 
-    private static void play(String originOfOne, String originOfTwo, int furtherValues, Consumer<Conflict> demand) {
+    private static void play(String originOfOne, String originOfTwo, int extraValues, Consumer<Conflict> demand) {
         Subject.rehearsed();
         Register b = Subject.make(Register.class, "b");
-        put(ONE, originOfOne, b);
+        writeVia(ONE, originOfOne, b);
         Context seen = b.read().context();
-        put(TWO, originOfTwo, b);
-        for (int value = 0; value < furtherValues; value++) {
+        writeVia(TWO, originOfTwo, b);
+        for (int value = 0; value < extraValues; value++) {
             b.write(NOTHING, Bytes.of((byte) (0x10 + value)));
         }
         if (seen.upTo(originOfOne) == 1 && b.read().values().containsAll(List.of(ONE, TWO))) {
@@ -52,7 +51,7 @@ record Conflict(Register b, Context seen) {
         }
     }
 
-    private static void put(Bytes value, String origin, Register b) {
+    private static void writeVia(Bytes value, String origin, Register b) {
         if (origin.equals("b")) {
             b.write(NOTHING, value);
         } else {
@@ -69,7 +68,7 @@ record Conflict(Register b, Context seen) {
         demandNoSymptom("V1.write-keeps", found.equals(List.of(THREE)), "02 in b, since no write has seen it", found);
     }
 
-    /** Mistake B: one clock for all values. Such a subject replaces values only if the client has seen all of them. */
+    /** Mistake B: all values share one clock, so a write replaces them only if the client has seen all of them. */
     void demandSeenValueReplaced() {
         b.write(seen, THREE);
         Read read = b.read();

@@ -20,18 +20,18 @@ import java.util.stream.Stream;
  */
 record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Learner, Optional<Mark>> marks) {
 
-    static final String INDIVIDUALLY = "\"Assign grades to each student individually\"";
+    static final String INDIVIDUAL_GRADES = "\"Assign grades to each student individually\"";
 
     /** The notices for one learner; empty if the platform is not Canvas. */
     List<Notice> of(Learner learner) {
         if (!(file.format() instanceof CanvasExport) || file.cellOf(learner).isExemption()) {
             return List.of();
         }
-        return Stream.concat(sharedMark(learner).stream(), alteredMark(learner).stream())
+        return Stream.concat(groupMarkNotice(learner).stream(), alteredMarkNotice(learner).stream())
                 .toList();
     }
 
-    /** The learner's group, less excused members. A download is named after a group only if it shares one mark. */
+    /** The learner's group without excused members. Canvas names a download after a group only if marks are shared. */
     private List<Learner> groupOf(Learner learner) {
         return attribution.submissionsOf(learner).stream()
                 .filter(submission -> submission.learnerId().isPresent())
@@ -40,7 +40,7 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                 .toList();
     }
 
-    private Optional<Notice> sharedMark(Learner learner) {
+    private Optional<Notice> groupMarkNotice(Learner learner) {
         List<Learner> group = groupOf(learner);
         long different = group.stream()
                 .map(member -> uploadOf(member).orElse(file.cellOf(member).text()))
@@ -52,7 +52,7 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
         }
         return notice(
                 "the members' marks differ, but Canvas gives the last imported mark to the whole group",
-                "before the import, tick " + INDIVIDUALLY + " in the assignment");
+                "before the import, tick " + INDIVIDUAL_GRADES + " in the assignment");
     }
 
     /** The learner's cell in the file to upload; empty if the file has no row for the learner. */
@@ -62,8 +62,8 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                 .map(file::written);
     }
 
-    /** The kit takes a mark that it did not export for the instructor's, but Canvas itself may have set it. */
-    private Optional<Notice> alteredMark(Learner learner) {
+    /** The kit assumes that the instructor set any mark that it did not export. Warns if Canvas may have set it. */
+    private Optional<Notice> alteredMarkNotice(Learner learner) {
         RosterCell cell = file.cellOf(learner);
         Optional<BigDecimal> sent = CellNumbers.parse(cell.lastExported());
         Optional<BigDecimal> stored = CellNumbers.parse(cell.text());
@@ -79,7 +79,7 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                         file.column().shows(cell.text(), file.cellOf(member).lastExported()))) {
             return notice(
                     found + "because it gave one member's mark to the whole group",
-                    "if so, tick " + INDIVIDUALLY + " in the assignment, and add --overwrite");
+                    "if so, tick " + INDIVIDUAL_GRADES + " in the assignment, and add --overwrite");
         }
         if (stored.get().compareTo(sent.get()) < 0 && attribution.isFlaggedLate(learner)) {
             return notice(

@@ -27,7 +27,7 @@ record CanvasUpload(ImportFile file, List<LearnerResult> results) implements Pla
         steps.add("Check that the assignment is not graded as \"Complete/Incomplete\": any mark above 0 would become"
                 + " full points.");
         if (hasTeams()) {
-            steps.add("If it is a group assignment, tick " + CanvasNotices.INDIVIDUALLY + ".");
+            steps.add("If it is a group assignment, tick " + CanvasNotices.INDIVIDUAL_GRADES + ".");
         }
         steps.add("If the gradebook's \"Late Policies\" deduct points, they lower the kit's marks too.\n"
                 + "   To prevent that, set the status of the late submissions to \"None\".");

@@ -38,7 +38,7 @@ public final class ExportRecord {
     /**
      * One exported mark. It may never have been uploaded.
      *
-     * @param kind what was graded
+     * @param kind what was graded, such as the code or the tests
      * @param mark the text of the cell; empty if the instructor had entered the same mark before
      * @param remark the kit's text in the comment
      * @param migrated whether it comes from a release that kept no copy of the adjustments
@@ -91,7 +91,7 @@ public final class ExportRecord {
         }
     }
 
-    /** The import file also has the instructor's marks. The lines of final.csv, in the same order, tell them apart. */
+    /** Recovers the exports from the import file. Its marks that differ from final.csv are the instructor's. */
     private static List<Export> migrate(Path out, String assignment, String kind) {
         Roster roster = Roster.of(Table.read(out.resolve(Gradebook.IMPORT), Roster.LAYOUT, warning -> {}));
         RosterFormat format = roster.format().orElseThrow();

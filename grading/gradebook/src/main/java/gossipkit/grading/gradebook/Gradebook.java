@@ -178,7 +178,7 @@ public final class Gradebook {
     private List<ListedNotice> notices(List<LearnerResult> results) {
         List<ListedNotice> all = new ArrayList<>();
         cohortNotices.forEach(notice -> all.add(ListedNotice.ofCohort(notice)));
-        strangers().forEach(stranger -> all.add(ListedNotice.ofStranger(stranger)));
+        strangers().forEach(stranger -> all.add(ListedNotice.ofUnmatched(stranger)));
         results.forEach(
                 result -> all.addAll(result.listed(roster, scheme.passMark(), adjustments.of(result.learner()))));
         all.sort(Comparator.comparing(ListedNotice::kind));

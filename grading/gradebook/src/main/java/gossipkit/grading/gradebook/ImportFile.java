@@ -115,7 +115,7 @@ public final class ImportFile {
             return Optional.of(has + ", the mark for " + source.kind()
                     + ": check that this is the right column, and then " + advice);
         }
-        return cell.droppedBy(mark)
+        return cell.adjustmentsLostBy(mark)
                 .filter(any -> source.migrated() && mark.account().isEmpty())
                 .map(lost -> has + ", with \"" + lost + "\": give --adjust or --late again, or " + advice);
     }
@@ -138,7 +138,7 @@ public final class ImportFile {
             notices.add(new Notice(
                     Notice.Kind.CHANGE,
                     cell.text() + " -> " + written(mark)
-                            + cell.droppedBy(mark)
+                            + cell.adjustmentsLostBy(mark)
                                     .map(lost -> ", now without \"" + lost + "\"")
                                     .orElse("")));
         }

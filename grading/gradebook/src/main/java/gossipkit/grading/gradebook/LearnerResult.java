@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The gradebook's result for one learner: the submissions, the final mark, and any problem or notices.
  *
  * @param submissions the submissions that are clearly this learner's
- * @param problem why no mark goes to the platform; there may be a mark all the same, if the roster has another one
+ * @param problem why no mark goes to the platform; a mark may still exist, for example if the roster has another one
  * @param changesRow whether a mark is written that the roster does not have yet, or has with another comment
  * @param keepsOtherMark whether the roster keeps a mark that this batch does not give
  * @param notices the notices that do not follow from {@code mark} and {@code problem}
@@ -54,10 +54,10 @@ record LearnerResult(
                 roster.labelOf(learner), problem.orElseThrow().text());
     }
 
-    /** All notices of this learner, with those for a missing, unwritten or surprising mark. */
+    /** All notices of this learner, including one for a missing or unwritten mark, a 0, or a missed pass. */
     List<ListedNotice> listed(Roster roster, int passMark, LearnerTerms terms) {
         Optional<Notice> outcome = problem.map(this::noticeOf)
-                .or(() -> surprise(mark.orElseThrow(), passMark))
+                .or(() -> noticeOfZeroOrNoPass(mark.orElseThrow(), passMark))
                 .filter(notice -> !notice.kind().isAnsweredBy(terms));
         List<String> names = submissions.stream().map(Submission::name).toList();
         return Stream.concat(outcome.stream(), notices.stream())
@@ -72,7 +72,7 @@ record LearnerResult(
         return new Notice(mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK, why.text());
     }
 
-    private static Optional<Notice> surprise(Mark given, int passMark) {
+    private static Optional<Notice> noticeOfZeroOrNoPass(Mark given, int passMark) {
         if (given.points().equals(Points.ZERO)) {
             return Optional.of(new Notice(Notice.Kind.ZERO, given.remark()));
         }

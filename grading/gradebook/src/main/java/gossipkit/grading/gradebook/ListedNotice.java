@@ -33,9 +33,9 @@ public record ListedNotice(Optional<String> who, List<String> submissions, Optio
         return new ListedNotice(Optional.empty(), List.of(), Optional.empty(), notice);
     }
 
-    static ListedNotice ofStranger(Gradebook.Problem stranger) {
-        Notice notice = new Notice(Notice.Kind.UNMATCHED, stranger.reason());
-        return new ListedNotice(Optional.of(stranger.name()), List.of(stranger.name()), Optional.empty(), notice);
+    static ListedNotice ofUnmatched(Gradebook.Problem unmatched) {
+        Notice notice = new Notice(Notice.Kind.UNMATCHED, unmatched.reason());
+        return new ListedNotice(Optional.of(unmatched.name()), List.of(unmatched.name()), Optional.empty(), notice);
     }
 
     public Notice.Kind kind() {
@@ -55,15 +55,15 @@ public record ListedNotice(Optional<String> who, List<String> submissions, Optio
     }
 
     /** A copy with only the kind and the marks. Masking the text could miss a name in a branch, group or file. */
-    ListedNotice anonymous(Map<String, String> numbers) {
-        List<String> numbered = submissions.stream()
-                .filter(numbers::containsKey)
-                .map(numbers::get)
+    ListedNotice anonymous(Map<String, String> pseudonyms) {
+        List<String> shownNames = submissions.stream()
+                .filter(pseudonyms::containsKey)
+                .map(pseudonyms::get)
                 .sorted()
                 .toList();
         return new ListedNotice(
-                who.map(name -> numbered.isEmpty() ? "a learner" : String.join(", ", numbered)),
-                numbered,
+                who.map(name -> shownNames.isEmpty() ? "a learner" : String.join(", ", shownNames)),
+                shownNames,
                 mark,
                 new Notice(kind(), kind().title(), "see " + Gradebook.MARKS, notice.otherMark()));
     }

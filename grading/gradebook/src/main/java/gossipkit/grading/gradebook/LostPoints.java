@@ -57,8 +57,9 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         if (unfinished.isEmpty()) {
             return Optional.empty();
         }
-        GradeReport best = Rubric.scoredAnew(report.withEachCheck(one -> unfinished.contains(one) ? passed(one) : one));
-        if (best.score().equals(report.score()) && best.passed() == report.passed()) {
+        GradeReport ifAllPassed =
+                Rubric.scoredAnew(report.withEachCheck(one -> unfinished.contains(one) ? asPassed(one) : one));
+        if (ifAllPassed.score().equals(report.score()) && ifAllPassed.passed() == report.passed()) {
             return Optional.empty();
         }
         long stopped = unfinished.stream().filter(CheckReport::hitLimit).count();
@@ -69,15 +70,15 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         if (stopped < unfinished.size()) {
             causes.add(MarksSummary.counted(unfinished.size() - stopped, "check", "checks") + " did not run");
         }
-        Points lost = best.score().minus(report.score());
+        Points lost = ifAllPassed.score().minus(report.score());
         String cost = lost.equals(Points.ZERO) ? "may have cost the pass" : "cost up to " + lost + " points";
         return Optional.of(new LostPoints(
                 stopped > 0 ? Notice.Kind.LIMIT : Notice.Kind.NOT_RUN,
                 String.join(" and ", causes) + ", which " + cost,
-                Optional.of(Score.of(best))));
+                Optional.of(Score.of(ifAllPassed))));
     }
 
-    private static CheckReport passed(CheckReport check) {
+    private static CheckReport asPassed(CheckReport check) {
         return new CheckReport(
                 check.id(),
                 check.essential(),

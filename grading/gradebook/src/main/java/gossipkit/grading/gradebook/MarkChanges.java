@@ -48,7 +48,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
                 : List.of(nameAndSubmission, RecordedMark::submission, RecordedMark::name);
     }
 
-    /** Pairs new marks with earlier ones. Several learners can share one: without a roster, a team has one mark. */
+    /** Pairs new marks with earlier ones. Learners may share an earlier mark: without a roster, a team has one. */
     private void pair(
             Function<RecordedMark, String> identity,
             Map<RecordedMark, RecordedMark> earlier,
@@ -100,6 +100,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         return causes;
     }
 
+    /** The causes if the earlier run is from an old release, which recorded only the score and the mark. */
     private static List<String> guessedCauses(RecordedMark old, RecordedMark now) {
         if (old.adjustment().isEmpty() || now.adjustment().isEmpty()) {
             return List.of();
@@ -107,9 +108,9 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         List<String> causes = new ArrayList<>();
         boolean adjusted = !old.adjustment().equals(now.adjustment());
         if (!adjusted || !MarkFactor.SCORE.in(old).equals(MarkFactor.SCORE.in(now))) {
-            String known =
+            String knownChanges =
                     changedInputs(old, now).map(inputs -> inputs + ", and ").orElse("");
-            causes.add("cause unknown: " + known + "the last run did not record the code or the course");
+            causes.add("cause unknown: " + knownChanges + "the last run did not record the code or the course");
         }
         if (adjusted) {
             causes.add("lateness, --adjust and the course's rules add: "

@@ -57,9 +57,9 @@ public enum MarkFactor {
                 .reduce(Points::plus)
                 .ifPresent(sum -> factors.put(POINTS, sum.toString()));
         new TreeMap<>(terms.parts)
-                .forEach((part, share) -> factors.merge(PARTS_BY_HAND, part + " " + share.points(), MarkFactor::both));
+                .forEach((part, share) -> factors.merge(PARTS_BY_HAND, part + " " + share.points(), MarkFactor::join));
         new TreeMap<>(scheme.parts())
-                .forEach((part, worth) -> factors.merge(PARTS, part + " " + worth, MarkFactor::both));
+                .forEach((part, worth) -> factors.merge(PARTS, part + " " + worth, MarkFactor::join));
         terms.mark.ifPresent(set -> factors.put(MARK, set.points().toString()));
         factors.put(PASS_MARK, Integer.toString(scheme.passMark()));
         result.mark()
@@ -70,17 +70,18 @@ public enum MarkFactor {
 
     /** Whether this factor differs between two runs, in a way that affects the learner's result. */
     boolean explains(RecordedMark old, RecordedMark now) {
-        boolean computed = !old.factors().containsKey(MARK) && !now.factors().containsKey(MARK);
+        boolean noMarkSetByHand =
+                !old.factors().containsKey(MARK) && !now.factors().containsKey(MARK);
         boolean inBoth = old.factors().containsKey(this) && now.factors().containsKey(this);
         boolean bothMarked = old.hasMark() && now.hasMark();
         boolean passDiffers = bothMarked && old.passed() != now.passed();
         boolean isRelevant = switch (this) {
             case MARK -> true;
             case PASS_MARK -> passDiffers;
-            case CAN_PASS -> computed && passDiffers;
-            case LATE_COST -> computed && inBoth && bothMarked;
-            case MAX_DAYS -> computed && inBoth && !bothMarked;
-            default -> computed;
+            case CAN_PASS -> noMarkSetByHand && passDiffers;
+            case LATE_COST -> noMarkSetByHand && inBoth && bothMarked;
+            case MAX_DAYS -> noMarkSetByHand && inBoth && !bothMarked;
+            default -> noMarkSetByHand;
         };
         return isRelevant && !in(old).equals(in(now));
     }
@@ -97,7 +98,7 @@ public enum MarkFactor {
         return number.stripTrailingZeros().toPlainString();
     }
 
-    private static String both(String some, String next) {
+    private static String join(String some, String next) {
         return some + ", " + next;
     }
 }

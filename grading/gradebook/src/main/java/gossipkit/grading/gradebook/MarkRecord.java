@@ -40,7 +40,6 @@ public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks)
         }
     }
 
-    /** Replaces the file in one step. */
     public void write(OutputFolder out) {
         out.write(FILE, JsonText.of(JSON.valueToTree(this)));
     }

@@ -38,10 +38,7 @@ public record MarkSheet(
     }
 
     /**
-     * One author of a submission, with the final mark.
-     *
      * @param name as on the roster, or else the submission's
-     * @param mark empty if there is none
      * @param written whether the mark goes to the platform
      */
     public record Author(String name, Optional<Mark> mark, boolean written) {}
@@ -68,40 +65,35 @@ public record MarkSheet(
         List<Mark> marks =
                 results.stream().flatMap(result -> result.mark().stream()).toList();
         long passed = marks.stream().filter(Mark::passed).count();
-        long strangers = notices.stream()
+        long unmatched = notices.stream()
                 .filter(listed -> listed.kind() == Notice.Kind.UNMATCHED)
                 .count();
         return MarksSummary.counted(results.size(), "learner", "learners") + ": " + passed + " passed, "
                 + (marks.size() - passed) + " not passed, " + (results.size() - marks.size()) + " without a mark"
-                + (strangers == 0
+                + (unmatched == 0
                         ? ""
-                        : "; " + MarksSummary.counted(strangers, "submission fits", "submissions fit") + " nobody");
+                        : "; " + MarksSummary.counted(unmatched, "submission fits", "submissions fit") + " nobody");
     }
 
-    /** The notices of each kind that has any, in the order of the kinds. */
     public Map<Notice.Kind, List<ListedNotice>> noticesByKind() {
         return notices.stream().collect(Collectors.groupingBy(ListedNotice::kind, TreeMap::new, Collectors.toList()));
     }
 
-    /**
-     * This sheet without names, and without the roster's order, which would give them away.
-     *
-     * @param numbers what to call each submission, by its printable name
-     */
-    public MarkSheet anonymous(Map<String, String> numbers) {
-        Map<String, List<Author>> hidden = new HashMap<>();
-        numbers.forEach((name, number) -> hidden.put(
-                number,
+    /** This sheet with pseudonyms (by printable submission name), and without the roster's revealing order. */
+    public MarkSheet anonymous(Map<String, String> pseudonyms) {
+        Map<String, List<Author>> anonymousAuthors = new HashMap<>();
+        pseudonyms.forEach((name, pseudonym) -> anonymousAuthors.put(
+                pseudonym,
                 authorsOf(name).stream()
-                        .map(author -> new Author(number, author.mark, author.written))
+                        .map(author -> new Author(pseudonym, author.mark, author.written))
                         .toList()));
-        List<ListedNotice> nameless = notices.stream()
-                .map(listed -> listed.anonymous(numbers))
+        List<ListedNotice> anonymousNotices = notices.stream()
+                .map(listed -> listed.anonymous(pseudonyms))
                 .sorted(Comparator.comparing(ListedNotice::kind)
                         .thenComparing(ListedNotice::whoText)
                         .thenComparing(ListedNotice::markText))
                 .toList();
-        return new MarkSheet(List.of(), nameless, hidden, total, upload);
+        return new MarkSheet(List.of(), anonymousNotices, anonymousAuthors, total, upload);
     }
 
     /** The final marks of a submission's authors, in words; empty if they are just its score. */

@@ -36,11 +36,11 @@ record MarksSummary(
         List<String> lines = new ArrayList<>();
         lines.add("marks: " + out.resolve(Gradebook.MARKS));
         lines.add("  (the scores of the checks, after lateness and adjustments)");
-        lines.addAll(shortened(adjusted()));
+        lines.addAll(shortened(adjustmentLines()));
         lines.add("");
-        lines.addAll(totals());
+        lines.addAll(totalLines());
         lines.add("");
-        lines.addAll(notices());
+        lines.addAll(noticeLines());
         lines.add("");
         if (scheme.work() != Work.HUNT) {
             lines.add("open the cohort report: " + out.resolve("class.html"));
@@ -51,7 +51,7 @@ record MarksSummary(
         return String.join("\n", lines).stripTrailing() + "\n" + steps.orElse("");
     }
 
-    private List<String> adjusted() {
+    private List<String> adjustmentLines() {
         return results.stream()
                 .flatMap(result -> result
                         .writtenMark()
@@ -62,8 +62,8 @@ record MarksSummary(
                 .toList();
     }
 
-    private List<String> totals() {
-        List<String> lines = new ArrayList<>(List.of(sheet.total(), written()));
+    private List<String> totalLines() {
+        List<String> lines = new ArrayList<>(List.of(sheet.total(), writtenLine()));
         long capped = count(result -> result.writtenMark().filter(Mark::capped).isPresent());
         if (capped > 0) {
             lines.add(counted(capped, "mark is", "marks are") + " lowered by maxIfNotPassed");
@@ -90,7 +90,7 @@ record MarksSummary(
         return results.stream().filter(which).count();
     }
 
-    private List<String> notices() {
+    private List<String> noticeLines() {
         int count = sheet.notices().size();
         List<String> lines = new ArrayList<>();
         lines.add(count == 0 ? "no notices" : counted(count, "notice:", "notices:"));
@@ -98,7 +98,7 @@ record MarksSummary(
             List<String> all = notices.stream().map(MarksSummary::line).toList();
             // Learners have seen these marks already, so no change may go unseen.
             lines.addAll(kind == Notice.Kind.CHANGE ? all : shortened(all));
-            if (kind == Notice.Kind.NOT_PASSED && scheme.passMark() > 0 && keepsPassingPoints()) {
+            if (kind == Notice.Kind.NOT_PASSED && scheme.passMark() > 0 && capAllowsPassMark()) {
                 lines.add(
                         "  to keep such marks below the pass mark, set this for the lab in course.yaml: maxIfNotPassed: "
                                 + (scheme.passMark() - 1));
@@ -107,7 +107,7 @@ record MarksSummary(
         return lines;
     }
 
-    private boolean keepsPassingPoints() {
+    private boolean capAllowsPassMark() {
         return scheme.cap()
                 .map(cap -> cap.compareTo(Points.of(scheme.passMark())) >= 0)
                 .orElse(true);
@@ -136,7 +136,7 @@ record MarksSummary(
                 .toList();
     }
 
-    private String written() {
+    private String writtenLine() {
         List<LearnerResult> written =
                 results.stream().filter(LearnerResult::isWritten).toList();
         long zeros = written.stream()

@@ -64,7 +64,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
             Optional<String> obstacle = whyNoReport(submission, authors);
             if (obstacle.isEmpty()) {
                 // Moodle reads the number after the first underscore, so names stay out of the zip.
-                for (String number : numbersOf(submission, authors)) {
+                for (String number : participantNumbersOf(submission, authors)) {
                     files.forEach(report -> reports.put(
                             "Participant_" + number + "_assignsubmission_file/" + report.getFileName(), report));
                 }
@@ -89,7 +89,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
     }
 
     /** In a team assignment, the download has the group's number, and Moodle gives its files to all members. */
-    private static List<String> numbersOf(Submission submission, List<LearnerResult> authors) {
+    private static List<String> participantNumbersOf(Submission submission, List<LearnerResult> authors) {
         return submission
                 .learnerId()
                 .map(List::of)
@@ -115,7 +115,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
         Map<Learner, Mark> changed = changed();
         List<String> steps = new ArrayList<>();
         if (!changed.isEmpty()) {
-            steps.add(uploadOfMarks(changed, out));
+            steps.add(stepToUploadMarks(changed, out));
         }
         int reports = reports(out, text::append).size();
         if (reports > 0) {
@@ -144,8 +144,8 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
         return text + PlatformUpload.numbered(steps);
     }
 
-    /** Moodle cannot read its own dates in most languages and time zones, and then skips each row that has one. */
-    private String uploadOfMarks(Map<Learner, Mark> changed, Path out) {
+    /** Moodle misreads its own dates in most languages and time zones, and then skips rows that were graded before. */
+    private String stepToUploadMarks(Map<Learner, Mark> changed, Path out) {
         return "Choose \"Upload grading worksheet\", and upload "
                 + out.resolve(FOLDER).resolve(MARKS) + " ("
                 + MarksSummary.counted(changed.size(), "changed row", "changed rows") + ").\n"

@@ -21,21 +21,22 @@ final class NameMask implements UnaryOperator<String> {
     private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
 
     private static final Pattern TOKEN = Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}]|" + ESCAPE + ")++");
-    private static final Pattern HUMP = Pattern.compile("\\p{Lu}?[\\p{Ll}\\p{M}]+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
+    private static final Pattern WORD_PART =
+            Pattern.compile("\\p{Lu}?[\\p{Ll}\\p{M}]+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
 
     /** Short words and numbers stay visible: they mostly come from the kit's own text. */
-    private static final Pattern ORDINARY = Pattern.compile("[A-Z]|[a-z]{1,2}|\\d{1,4}");
+    private static final Pattern TOO_SHORT_TO_MASK = Pattern.compile("[A-Z]|[a-z]{1,2}|\\d{1,4}");
 
-    private final Set<String> keys = new HashSet<>();
+    private final Set<String> nameKeys = new HashSet<>();
 
     NameMask(Roster roster, List<Submission> submissions) {
         for (Learner learner : roster.learners()) {
-            keys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(learner.name())));
+            nameKeys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(learner.name())));
             Stream.concat(learner.nameOrders().stream(), learner.idsAndLogins())
                     .map(NormalizedWords::key)
-                    .forEach(keys::add);
+                    .forEach(nameKeys::add);
         }
-        submissions.forEach(one -> keys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(one.name()))));
+        submissions.forEach(one -> nameKeys.addAll(NormalizedWords.of(TypedNameMatcher.withoutEnding(one.name()))));
     }
 
     @Override
@@ -44,14 +45,14 @@ final class NameMask implements UnaryOperator<String> {
             String plain = ESCAPE.matcher(token.group())
                     .replaceAll(
                             code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
-            String hidden = HUMP.matcher(masked(plain)).replaceAll(hump -> masked(hump.group()));
+            String hidden = WORD_PART.matcher(masked(plain)).replaceAll(part -> masked(part.group()));
             return Matcher.quoteReplacement(hidden.equals(plain) ? token.group() : Legible.line(hidden));
         });
     }
 
     private String masked(String word) {
-        return keys.contains(NormalizedWords.key(word))
-                        && !ORDINARY.matcher(word).matches()
+        return nameKeys.contains(NormalizedWords.key(word))
+                        && !TOO_SHORT_TO_MASK.matcher(word).matches()
                 ? "***"
                 : word;
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param key identifies the learner on the roster; empty without a roster
  * @param mark out of 100; empty if there is none
+ * @param inputs the hashes and settings that the score depends on
  */
 public record RecordedMark(
         String key,
@@ -52,7 +53,6 @@ public record RecordedMark(
         return adjustment().filter(points -> points.signum() != 0).isPresent();
     }
 
-    /** The mark minus the score, if there are both. */
     Optional<BigDecimal> adjustment() {
         return CellNumbers.parse(mark)
                 .flatMap(points -> CellNumbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));

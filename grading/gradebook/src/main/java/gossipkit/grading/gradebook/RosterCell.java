@@ -44,7 +44,6 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 .findFirst();
     }
 
-    /** The mark of the last export; empty if there is none. */
     String lastExported() {
         return exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
     }
@@ -55,14 +54,14 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
         return !last.isEmpty() && !column.shows(text, last) && (isEmpty() || source().isPresent());
     }
 
-    /** The exports that the platform has or may still get. If an older mark returns, the instructor has entered it. */
+    /** The export that the cell shows, and all later ones. If an older mark reappears, it is the instructor's. */
     List<Export> current() {
         return exports.subList(
                 source().or(this::sourceOfComment).map(exports::indexOf).orElse(0), exports.size());
     }
 
     /** The adjustments in the cell's current mark that the new mark no longer has. */
-    Optional<String> droppedBy(Mark mark) {
+    Optional<String> adjustmentsLostBy(Mark mark) {
         return ADJUSTMENT
                 .matcher(source().map(Export::remark).orElse(""))
                 .results()
@@ -78,7 +77,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
         return comment.isEmpty()
                 ? html
                 : sourceOfComment()
-                        .map(export -> find(export).replaceFirst(Matcher.quoteReplacement(html)))
+                        .map(export -> remarkMatcher(export).replaceFirst(Matcher.quoteReplacement(html)))
                         .orElse(comment);
     }
 
@@ -97,11 +96,11 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
     /** The export whose remark is in the comment. One remark may be a prefix of another, so the longest wins. */
     Optional<Export> sourceOfComment() {
         return exports.stream()
-                .filter(export -> find(export).find())
+                .filter(export -> remarkMatcher(export).find())
                 .max(Comparator.comparing(export -> export.remark().length()));
     }
 
-    private Matcher find(Export export) {
+    private Matcher remarkMatcher(Export export) {
         String forms =
                 CommentHtml.exportedForms(export.remark()).map(Pattern::quote).collect(Collectors.joining("|"));
         return Pattern.compile("(?<=^|[>\\n]|[.!?] )(" + forms + ")").matcher(comment);

@@ -29,7 +29,7 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
         } else if (mark.isEmpty()) {
             withoutMark().ifPresent(notices::add);
         } else {
-            limitedPoints(mark.get(), scheme.markWithoutCorrections(scores, terms))
+            noticeOfCappedPoints(mark.get(), scheme.markWithoutCorrections(scores, terms))
                     .ifPresent(notices::add);
             unusedExtension().ifPresent(notices::add);
         }
@@ -42,16 +42,16 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
             columns.add("days");
         }
         terms.extension.ifPresent(any -> columns.add("until"));
-        return ignored(columns, "\"mark\" replaces the whole sum", "to use the sum, remove \"mark\" from --adjust");
+        return noticeFor(columns, "\"mark\" replaces the whole sum", "to use the sum, remove \"mark\" from --adjust");
     }
 
-    /** Skips late days, an extension and pending parts, which the reason for the missing mark already names. */
+    /** The entries that are unused for lack of a mark, except those that the reason for that lack already names. */
     private Optional<Notice> withoutMark() {
         List<String> columns = columnsWithPoints();
         if (own.isEmpty() && terms.hasAdjustedDays && !terms.isLate()) {
             columns.add("days");
         }
-        return ignored(columns, "there is no mark", "to give one anyway, enter \"mark\" in --adjust")
+        return noticeFor(columns, "there is no mark", "to give one anyway, enter \"mark\" in --adjust")
                 .filter(any -> own.isEmpty() || scheme.missingParts(terms).isEmpty());
     }
 
@@ -61,7 +61,7 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
         return columns;
     }
 
-    private Optional<Notice> limitedPoints(Mark with, Mark without) {
+    private Optional<Notice> noticeOfCappedPoints(Mark with, Mark without) {
         Points typed =
                 terms.corrections.stream().map(LearnerTerms.Correction::points).reduce(Points.ZERO, Points::plus);
         Points change = with.points().minus(without.points());
@@ -80,20 +80,20 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
         }
         List<String> until = List.of("until");
         if (own.isEmpty()) {
-            return ignored(until, "there is no submission", "grade again when the work has arrived");
+            return noticeFor(until, "there is no submission", "grade again when the work has arrived");
         }
         if (terms.hasTypedDays) {
-            return ignored(until, "\"days\" of 0 excuses any delay", "to apply the extension, remove \"days\"");
+            return noticeFor(until, "\"days\" of 0 excuses any delay", "to apply the extension, remove \"days\"");
         }
         return handIns.dueTimeOf(own.get(0).name(), Optional.empty())
                 .filter(terms.extension.get().lastMinute()::isBefore)
-                .flatMap(due -> ignored(
+                .flatMap(due -> noticeFor(
                         until,
                         "the roster or a team member has a later due time, " + PlatformDate.text(due),
                         "to count late days anyway, enter \"days\" in its place"));
     }
 
-    private static Optional<Notice> ignored(List<String> columns, String cause, String remedy) {
+    private static Optional<Notice> noticeFor(List<String> columns, String cause, String remedy) {
         String subject = "\"" + String.join("\" and \"", columns) + (columns.size() == 1 ? "\" does" : "\" do");
         return columns.isEmpty()
                 ? Optional.empty()

@@ -271,7 +271,7 @@ class RandomClassesTest {
                         MarkingScheme.Work.CODE,
                         70,
                         Map.of(),
-                        LatePolicy.DEFAULT.costing(BigDecimal.ONE),
+                        LatePolicy.DEFAULT.withPointsPerDay(BigDecimal.ONE),
                         Optional.empty()));
     }
 }

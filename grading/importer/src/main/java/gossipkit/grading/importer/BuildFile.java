@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 public record BuildFile(Path file) {
     static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
-    private static final Pattern OTHER_GROUP = Pattern.compile(
+    private static final Pattern DEPENDENCY_NOT_IN_KIT = Pattern.compile(
             "(?s)<dependency>(?:(?!</dependency>).){0,200}?<groupId>\\s*+(?!junit|net.jqwik|org.(junit|hamcrest|assertj|pitest|opentest4j|apiguardian))");
 
-    private static final Pattern NOT_FOR_TESTS =
+    private static final Pattern IRRELEVANT_SECTIONS =
             Pattern.compile("(?s)<!--.*?-->|<(plugins|dependencyManagement|exclusions)>.*?</\\1>");
     private static final int MESSAGE_CHARS_MAX = 500;
 
@@ -34,11 +34,7 @@ public record BuildFile(Path file) {
             "(?im)^\\s*(?:test)?(?:implementation|api|compile|runtime)(?:Only)?[\\s(]+(?:group\\W+|['\"])"
                     + "([\\w.-]+)(?::|\\W+name\\W+)([\\w.-]+)(?::|\\W+version\\W+)([\\w.-]+)['\"]");
 
-    /**
-     * Fetches the jars of all direct and transitive dependencies.
-     *
-     * @throws UsageError if Maven is missing or fails
-     */
+    /** Fetches the jars of direct and transitive dependencies. Throws a {@link UsageError} if Maven cannot do so. */
     List<Path> dependencies() throws IOException {
         Path maven = SearchPath.ofThisProcess()
                 .find("mvn")
@@ -88,7 +84,9 @@ public record BuildFile(Path file) {
     /** Whether the file may declare a library that the kit does not bring itself. */
     public boolean hasOtherLibraries() {
         String pom = file.endsWith("pom.xml") ? TextFile.read(file) : asPom();
-        return OTHER_GROUP.matcher(NOT_FOR_TESTS.matcher(pom).replaceAll("")).find();
+        return DEPENDENCY_NOT_IN_KIT
+                .matcher(IRRELEVANT_SECTIONS.matcher(pom).replaceAll(""))
+                .find();
     }
 
     /** A pom with the dependencies that a Gradle file spells out. Those with a variable are left out. */

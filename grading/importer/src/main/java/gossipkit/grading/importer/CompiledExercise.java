@@ -24,7 +24,7 @@ import javax.lang.model.element.Element;
 
 /** A teacher's project in compiled form, for {@code lab import}: its tests and the sources and jars they use. */
 final class CompiledExercise {
-    private static final Pattern BEYOND_THE_GRADER =
+    private static final Pattern UNSUPPORTED_PACKAGE =
             Pattern.compile("\\b(javax|javafx|sun|lombok|java\\.(awt|net|sql))\\.");
 
     private final ExerciseFolder folder;
@@ -102,17 +102,17 @@ final class CompiledExercise {
         shared.removeIf(one -> !folder.starterFiles().isNamed()
                 || used.contains(one)
                 || earlier.leavesUnused(one)
-                || folder.isOfTests(one)
+                || folder.isTestCode(one)
                 || !folder.isSameInStarter(one)
                 || folder.starter().contains(one)
-                || BEYOND_THE_GRADER.matcher(one.text()).find()
-                || isLeftToFillIn(one));
+                || UNSUPPORTED_PACKAGE.matcher(one.text()).find()
+                || isUnfinished(one));
         Predicate<ExerciseSource> isAvailable = one -> shared.contains(one)
                 || used.contains(one)
-                        && !folder.isOfTests(one)
+                        && !folder.isTestCode(one)
                         && folder.inStarter(one).isPresent();
-        for (boolean fewer = true; fewer; ) {
-            fewer = shared.removeAll(shared.stream()
+        for (boolean removedAny = true; removedAny; ) {
+            removedAny = shared.removeAll(shared.stream()
                     .filter(one -> !folder.usedBy(one).stream().allMatch(isAvailable))
                     .toList());
         }
@@ -125,13 +125,12 @@ final class CompiledExercise {
         }
     }
 
-    private static boolean isLeftToFillIn(ExerciseSource source) {
+    private static boolean isUnfinished(ExerciseSource source) {
         return source.text().contains("TODO")
                 || new SourceMembers(source.text()).tokens().size()
                         == source.types().size();
     }
 
-    /** Whether those sources compile with the exercise's libraries. */
     boolean compiles(Collection<ExerciseSource> sources) throws IOException {
         try {
             JavaText.analyze(sources, libraries.jars(), release);
@@ -141,11 +140,7 @@ final class CompiledExercise {
         }
     }
 
-    /**
-     * The Java files that the values of an option name.
-     *
-     * @throws UsageError if a value is neither a class nor a path
-     */
+    /** The Java files that an option's values name. Throws a {@link UsageError} if a value is no class or path. */
     List<ExerciseSource> named(List<String> names) {
         List<ExerciseSource> named = new ArrayList<>();
         for (String name : names) {

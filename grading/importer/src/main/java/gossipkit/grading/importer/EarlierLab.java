@@ -81,11 +81,11 @@ final class EarlierLab {
     }
 
     /** Whether the lab has the layout of releases 1.2.0 and 1.3.0: four modules, and no copy of the project. */
-    boolean isOld() {
+    boolean hasOldLayout() {
         return ofOldRelease.isPresent();
     }
 
-    /** Whether all tests grade speed too. A lab that no longer builds grades nothing, so it gets wider limits. */
+    /** Whether the lab has strict step limits, so that all tests grade speed too. False if it no longer builds. */
     boolean isStrict() {
         try {
             return exists()
@@ -111,7 +111,7 @@ final class EarlierLab {
 
     /** The role that a file keeps, even after a move. An unused file keeps none, since a test may need it now. */
     Optional<FileRole> roleOf(ExerciseSource source) {
-        if (isOld()) {
+        if (hasOldLayout()) {
             ProjectOutline outline = ofOldRelease.orElseThrow().project().outline();
             Predicate<String> isDeclared = type -> source.types().contains(ClassFiles.simpleName(type));
             return outline.types().stream()
@@ -186,18 +186,19 @@ final class EarlierLab {
                 ? CodeSources.contents(
                         root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey)
                 : files("starter");
-        List<String> written = imported.texts("starterHash");
-        Predicate<Origin> isUnedited = origin -> written.contains(new ImportedStarter(present, origin).hash());
-        boolean stays = written.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED
+        List<String> storedHashes = imported.texts("starterHash");
+        Predicate<Origin> isUnedited = origin -> storedHashes.contains(new ImportedStarter(present, origin).hash());
+        boolean keepsExisting = storedHashes.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED
                 || switch (proposed.origin()) {
                     case GENERATED -> !isUnedited.test(Origin.GENERATED);
                     case GUESSED -> hasNamedStarter();
                     // Release 1.4.0 hashed a named starter as a guessed one, so it cannot be compared with the new one.
-                    case NAMED -> written.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
+                    case NAMED ->
+                        storedHashes.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
                 };
         // A named starter has no file of its own if learners create all their classes.
         boolean wasRemoved = present.isEmpty() && !isUnedited.test(Origin.NAMED);
-        return Optional.of(new ImportedStarter(present, proposed.origin())).filter(one -> stays && !wasRemoved);
+        return Optional.of(new ImportedStarter(present, proposed.origin())).filter(one -> keepsExisting && !wasRemoved);
     }
 
     boolean isTestsOnly() {
@@ -248,13 +249,13 @@ final class EarlierLab {
     SortedMap<String, byte[]> ownFiles() throws IOException {
         SortedMap<String, byte[]> own = new TreeMap<>();
         files("").forEach((path, content) -> {
-            String now = path.replace("src/main/resources/gossipkit/mutants/" + lab + "/", "")
+            String newPath = path.replace("src/main/resources/gossipkit/mutants/" + lab + "/", "")
                     .replaceFirst("^solution/(?=[^/]*$)", "mutants/");
             boolean isGenerated = path.startsWith("mutants/failures/")
                     || path.endsWith(".diff")
                             && TextFile.decode(content).lines().anyMatch("origin: pit"::equals);
-            if (now.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
-                own.put(now, content);
+            if (newPath.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
+                own.put(newPath, content);
             }
         });
         return own;

@@ -45,18 +45,18 @@ final class ExerciseFolder {
     private static final Pattern STARTER = Pattern.compile("(?i)start|template|skel|stub|student|handout|scaffold");
     private static final Pattern IGNORED = Pattern.compile("(.*/)?(\\..*|(module|package)-info\\.java)");
 
-    private static final Pattern BUILT = Pattern.compile(
+    private static final Pattern BUILD_PRODUCT = Pattern.compile(
             "out/(production|artifacts)/.*|(.*/)?((target|build)/(\\w*-?classes|resources|generated).*|.*\\.class)");
 
     /** Builds write into these folders, but an exercise may keep its data in one. */
-    private static final Pattern OUTPUT = Pattern.compile("(target|build|out|bin|dist)/.*");
+    private static final Pattern IN_OUTPUT_FOLDER = Pattern.compile("(target|build|out|bin|dist)/.*");
 
     private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
     private static final Pattern TEST_WORD = Pattern.compile(
             "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
     /** Matches the files in which other graders keep their points. */
-    private static final Pattern POINTS = Pattern.compile(
+    private static final Pattern POINTS_FILE = Pattern.compile(
             "(?i)(.*/)?(([^/]*autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
 
     private final Path root;
@@ -67,7 +67,7 @@ final class ExerciseFolder {
     private final List<ExerciseSource> starter = new ArrayList<>();
     private final Map<ExerciseSource, List<ExerciseSource>> usedBy = new HashMap<>();
     private final StarterFiles starterFiles;
-    private final boolean findsByName;
+    private final boolean usesReflection;
 
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
@@ -106,7 +106,7 @@ final class ExerciseFolder {
         }
         Stream.of(CodeSources.filesIn(this.root), files, starterFiles.files())
                 .flatMap(found -> found.keySet().stream())
-                .filter(POINTS.asMatchPredicate())
+                .filter(POINTS_FILE.asMatchPredicate())
                 .forEach(pointFiles::add);
         chooseAmongCopies(
                 all,
@@ -116,9 +116,9 @@ final class ExerciseFolder {
                         .thenComparing(one -> SOLUTION.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
-        findsByName = sources.stream().map(ExerciseSource::text).anyMatch(REFLECTION.asPredicate());
+        usesReflection = sources.stream().map(ExerciseSource::text).anyMatch(REFLECTION.asPredicate());
         if (!starterFiles.isNamed()) {
-            starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
+            starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isTestCode(one));
             starter.stream()
                     .map(one -> one.sourceRoot().replaceFirst("/.*", "/"))
                     .filter(STARTER.asPredicate())
@@ -128,8 +128,9 @@ final class ExerciseFolder {
         }
     }
 
+    /** Whether the file is build output. A data file in an output folder is not, if an option or the code names it. */
     private boolean isOutput(String path, ImportOptions options) {
-        if (!OUTPUT.matcher(path).matches()) {
+        if (!IN_OUTPUT_FOLDER.matcher(path).matches()) {
             return false;
         }
         String top = path.substring(0, path.indexOf('/'));
@@ -146,7 +147,8 @@ final class ExerciseFolder {
 
     /** Whether builds usually write that file. */
     static boolean isBuilt(String path) {
-        return BUILT.matcher(path).matches() || OUTPUT.matcher(path).matches();
+        return BUILD_PRODUCT.matcher(path).matches()
+                || IN_OUTPUT_FOLDER.matcher(path).matches();
     }
 
     private static Path realFolder(Path folder) {
@@ -180,14 +182,16 @@ final class ExerciseFolder {
                     .forEach((path, file) ->
                             files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
         }
-        files.keySet().removeIf(IGNORED.asMatchPredicate().or(BUILT.asMatchPredicate()));
+        files.keySet().removeIf(IGNORED.asMatchPredicate().or(BUILD_PRODUCT.asMatchPredicate()));
         return files;
     }
 
     private static List<ExerciseSource> sourcesIn(SortedMap<String, Path> files) {
         return files.keySet().stream()
                 .filter(path -> path.endsWith(".java"))
-                .filter(IGNORED.asMatchPredicate().or(OUTPUT.asMatchPredicate()).negate())
+                .filter(IGNORED.asMatchPredicate()
+                        .or(IN_OUTPUT_FOLDER.asMatchPredicate())
+                        .negate())
                 .map(path -> ExerciseSource.read(path, files.get(path)))
                 .toList();
     }
@@ -203,7 +207,7 @@ final class ExerciseFolder {
                 .collect(Collectors.toSet());
         found.keySet()
                 .removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", "")))
-                        .or(BUILT.asMatchPredicate()));
+                        .or(BUILD_PRODUCT.asMatchPredicate()));
         if (root.startsWith(folder)) {
             // A folder that also holds the solution is the teacher's own, with the teacher's notes.
             found.keySet()
@@ -316,15 +320,15 @@ final class ExerciseFolder {
                 .findFirst();
     }
 
-    boolean isOfTests(ExerciseSource source) {
+    boolean isTestCode(ExerciseSource source) {
         return source.path().matches("(.*/)?tests?/.*")
-                || isOfGrader(source)
+                || isThirdPartyGraderCode(source)
                 || source.usesTestLibrary() && source.words().stream().anyMatch(TEST_WORD.asMatchPredicate())
                 || hasTests(source);
     }
 
-    /** Whether the file belongs to a third-party grader, whose sources some courses copy into the project. */
-    private static boolean isOfGrader(ExerciseSource source) {
+    /** Some courses copy the sources of another grader into their project. */
+    private static boolean isThirdPartyGraderCode(ExerciseSource source) {
         return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
     }
 
@@ -341,7 +345,7 @@ final class ExerciseFolder {
         return usedBy.computeIfAbsent(
                 source,
                 user -> sources.stream()
-                        .filter(other -> user.uses(other) || findsByName && user.quotes(other))
+                        .filter(other -> user.uses(other) || usesReflection && user.quotes(other))
                         .toList());
     }
 

@@ -31,7 +31,7 @@ final class ExerciseJars {
     /** The classes of each jar, with names such as {@code org/mockito/Mock}. */
     private final Map<Path, Set<String>> classes = new LinkedHashMap<>();
 
-    private final Set<Path> kept = new LinkedHashSet<>();
+    private final Set<Path> required = new LinkedHashSet<>();
 
     private final Map<Path, Set<String>> offered = new LinkedHashMap<>();
 
@@ -39,7 +39,7 @@ final class ExerciseJars {
     void offerToOwnTests(Collection<Path> jars) {
         for (Path jar : jars) {
             Set<String> names = classesIn(jar);
-            boolean isNew = Stream.concat(kept.stream().map(classes::get), offered.values().stream())
+            boolean isNew = Stream.concat(required.stream().map(classes::get), offered.values().stream())
                     .allMatch(other -> Collections.disjoint(other, names));
             if (!names.isEmpty() && isNew) {
                 offered.put(jar, names);
@@ -53,17 +53,17 @@ final class ExerciseJars {
 
     /** Adds jars that the lab keeps, whether or not a source names them. */
     void require(Collection<Path> jars) {
-        offer(jars);
-        jars.stream().filter(classes::containsKey).forEach(kept::add);
+        addCandidates(jars);
+        jars.stream().filter(classes::containsKey).forEach(required::add);
     }
 
     /** Adds the jars in the project's folder. Only jars that the sources use are kept, which omits build tools. */
     void addUsed(Collection<Path> jars, List<ExerciseSource> sources) {
-        offer(jars);
-        kept.addAll(usedBy(sources));
+        addCandidates(jars);
+        required.addAll(usedBy(sources));
     }
 
-    private void offer(Collection<Path> jars) {
+    private void addCandidates(Collection<Path> jars) {
         for (Path jar : jars) {
             Set<String> names = classesIn(jar);
             boolean isKnown = classes.keySet().stream()
@@ -88,15 +88,11 @@ final class ExerciseJars {
         }
     }
 
-    /**
-     * Learners get the jars, so no jar may contain a secret class. An offered jar that does is dropped.
-     *
-     * @throws UsageError if the lab needs such a jar
-     */
+    /** Learners get the jars, so a jar with a secret class is dropped, or refused if the lab requires it. */
     void requireNoClassOf(List<ExerciseSource> secret) {
         secret.forEach(source -> offered.values()
                 .removeIf(names -> names.contains(source.qualifiedName().replace('.', '/'))));
-        for (Path jar : kept) {
+        for (Path jar : required) {
             for (ExerciseSource source : secret) {
                 if (classes.get(jar).contains(source.qualifiedName().replace('.', '/'))) {
                     throw source.refusal(
@@ -107,7 +103,7 @@ final class ExerciseJars {
     }
 
     List<Path> jars() {
-        return List.copyOf(kept);
+        return List.copyOf(required);
     }
 
     /** The jars that the sources use, directly or not. A class that has a source needs no jar. */
@@ -118,12 +114,12 @@ final class ExerciseJars {
                 .filter(jar -> classes.get(jar).stream()
                         .map(type -> type.replace('/', '.'))
                         .anyMatch(type ->
-                                !declared.contains(type) && sources.stream().anyMatch(one -> names(one, type))))
+                                !declared.contains(type) && sources.stream().anyMatch(one -> mentions(one, type))))
                 .toList();
         return GraphSearch.from(named, this::neededBy);
     }
 
-    private static boolean names(ExerciseSource source, String type) {
+    private static boolean mentions(ExerciseSource source, String type) {
         String packageName = ClassFiles.packageName(type);
         return source.words().contains(ClassFiles.simpleName(type))
                 && (source.packageName().equals(packageName)

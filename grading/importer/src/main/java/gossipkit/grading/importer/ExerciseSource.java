@@ -111,10 +111,10 @@ record ExerciseSource(
 
     /** Whether this file's code names a type that the other file declares. */
     boolean uses(ExerciseSource other) {
-        return other.types.stream().filter(words::contains).anyMatch(type -> sees(other, type));
+        return other.types.stream().filter(words::contains).anyMatch(type -> resolvesTo(other, type));
     }
 
-    private boolean sees(ExerciseSource other, String type) {
+    private boolean resolvesTo(ExerciseSource other, String type) {
         return references.qualified().contains(other.qualified(type))
                 || references.importedPackages().contains(other.packageName)
                 || packageName.equals(other.packageName) && !references.importsType(type);

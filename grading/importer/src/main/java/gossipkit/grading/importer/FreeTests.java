@@ -27,16 +27,16 @@ import java.util.TreeMap;
 public final class FreeTests {
 
     private final Lab lab;
-    private final TrialRunner bench;
+    private final TrialRunner runner;
     private final LinkedSubject givenClasses;
     private final CallLimits limits;
 
-    FreeTests(TrialRunner bench, CompiledSubject reference, int limitFactor) {
+    FreeTests(TrialRunner runner, CompiledSubject reference, int limitFactor) {
         SortedMap<String, byte[]> given = new TreeMap<>(reference.classes());
         reference.writtenClasses().forEach(given::remove);
         this.lab = reference.lab();
-        this.bench = bench;
-        this.givenClasses = bench.link(reference.with(given));
+        this.runner = runner;
+        this.givenClasses = runner.link(reference.with(given));
         this.limits = CallLimits.times(limitFactor);
     }
 
@@ -66,25 +66,23 @@ public final class FreeTests {
         }
     }
 
+    /** Runs the check with seed 1 on the given classes alone. */
     boolean passesWithoutLearner(CheckInfo check) {
-        return bench.run(givenClasses, check, 1, limits).ending().kind() == CheckAnswer.Kind.PASSED
+        return runner.run(givenClasses, check, 1, limits).ending().kind() == CheckAnswer.Kind.PASSED
                 && !mayTestAConstant(check);
     }
 
-    /**
-     * Whether the test's body is empty. {@link #passesWithoutLearner} misses that if the setup needs the learner's
-     * class.
-     */
+    /** Whether the test's body is empty. {@link #passesWithoutLearner} misses it if the setup needs learner code. */
     boolean isEmpty(CheckInfo check) {
-        List<MethodTree> namesakes = sourceOf(check).stream()
+        List<MethodTree> overloads = sourceOf(check).stream()
                 .flatMap(text -> text.nodes().stream())
                 .map(TreePath::getLeaf)
                 .filter(MethodTree.class::isInstance)
                 .map(MethodTree.class::cast)
                 .filter(method -> method.getName().contentEquals(check.method().getName()))
                 .toList();
-        return !namesakes.isEmpty()
-                && namesakes.stream()
+        return !overloads.isEmpty()
+                && overloads.stream()
                         .allMatch(method -> method.getBody() != null
                                 && method.getBody().getStatements().isEmpty());
     }

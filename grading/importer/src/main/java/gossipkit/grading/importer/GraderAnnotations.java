@@ -30,10 +30,11 @@ import javax.lang.model.util.ElementFilter;
 final class GraderAnnotations {
 
     /** Graders that use these annotations give no points for a test that lacks the annotation. */
-    private static final String REQUIRED = "GradedTest|Grade";
+    private static final String REQUIRED_FOR_POINTS = "GradedTest|Grade";
 
-    private static final String POINTS = REQUIRED + "|AutograderInfo|ScoringWeight|TestPointValue|Points|Score|Weight";
-    private static final String TOTAL = "GradeClass|Grade|ScoringWeight";
+    private static final String POINTS =
+            REQUIRED_FOR_POINTS + "|AutograderInfo|ScoringWeight|TestPointValue|Points|Score|Weight";
+    private static final String CLASS_TOTAL = "GradeClass|Grade|ScoringWeight";
     private static final String LIKE_POINTS =
             "(?i).*((?<!data|end)point|score|scoring|weight|credit|marks|grade(d|$)).*";
 
@@ -93,14 +94,11 @@ final class GraderAnnotations {
                 .findFirst();
     }
 
-    /**
-     * The teacher's points for each check, by its id; none if no test has any.
-     *
-     * @param rows how many cases a check has. The other graders award a method's points once per case
-     */
+    /** The teacher's points by check id; empty if no test has any. As in other graders, each row earns the points. */
     SortedMap<String, BigDecimal> weights(ToIntFunction<CheckInfo> rows) {
         SortedMap<String, BigDecimal> weights = new TreeMap<>();
-        if (all(onMethod).allMatch(one -> points(one).isEmpty()) && all(onClass).noneMatch(one -> one.is(TOTAL))) {
+        if (all(onMethod).allMatch(one -> points(one).isEmpty())
+                && all(onClass).noneMatch(one -> one.is(CLASS_TOTAL))) {
             return weights;
         }
         onMethod.keySet().stream()
@@ -122,9 +120,10 @@ final class GraderAnnotations {
     }
 
     private BigDecimal points(CheckInfo check) {
-        boolean needsAnnotation =
-                all(onMethod).anyMatch(one -> one.is(REQUIRED) && points(one).isPresent())
-                        && onClass.get(check.type()).stream().noneMatch(one -> one.is(TOTAL));
+        boolean needsAnnotation = all(onMethod)
+                        .anyMatch(one ->
+                                one.is(REQUIRED_FOR_POINTS) && points(one).isPresent())
+                && onClass.get(check.type()).stream().noneMatch(one -> one.is(CLASS_TOTAL));
         List<SourceAnnotation> own = onMethod.get(check);
         return Stream.of(
                         own.stream().filter(one -> one.is(POINTS)),
@@ -150,7 +149,7 @@ final class GraderAnnotations {
 
     private Optional<BigDecimal> ofClass(Class<?> type, String elements) {
         return onClass.get(type).stream()
-                .filter(one -> one.is(TOTAL))
+                .filter(one -> one.is(CLASS_TOTAL))
                 .flatMap(one -> one.number(elements).stream())
                 .findFirst();
     }
@@ -158,7 +157,7 @@ final class GraderAnnotations {
     /** The annotations that look like points but are not used for the weights, such as {@code @Points("22.1")}. */
     SortedSet<String> unread() {
         Stream<SourceAnnotation> ofClasses = all(onClass)
-                .filter(one -> one.is(TOTAL)
+                .filter(one -> one.is(CLASS_TOTAL)
                         ? one.values("allCorrect").anyMatch(Boolean.TRUE::equals)
                         : looksLikePoints(one) && !(one.is("Tag") && points(one).isPresent()));
         return Stream.concat(

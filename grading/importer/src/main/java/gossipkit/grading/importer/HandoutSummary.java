@@ -40,17 +40,17 @@ final class HandoutSummary {
         String commands = "";
         if (!guessed().isEmpty() && !hasNamedStarter()) {
             commands += "  To say what learners get, name a folder with exactly that:\n"
-                    + update(Stream.of("--starter", "DIR"));
+                    + updateCommand(Stream.of("--starter", "DIR"));
         }
         if (guessedClasses().findAny().isPresent() && !roles.exercise().isTestsOnly()) {
             commands += "  To say what they write, run this, with --given for each class that they get whole,\n"
                     + "  and --hidden for each that only your tests use:\n"
-                    + update(roles.written().stream().flatMap(one -> Stream.of("--class", one.qualifiedName())));
+                    + updateCommand(roles.written().stream().flatMap(one -> Stream.of("--class", one.qualifiedName())));
         }
         return commands;
     }
 
-    private String update(Stream<String> options) {
+    private String updateCommand(Stream<String> options) {
         List<Object> words = new ArrayList<>(
                 List.of("lab", "import", draft.yaml().card().texts("id").get(0), folder.root(), "--update"));
         publication.options().solution().ifPresent(path -> words.addAll(List.of("--solution", path)));
@@ -78,7 +78,7 @@ final class HandoutSummary {
                 .filter(path -> List.of(wanted).contains(publication.roles().get(path)));
     }
 
-    private boolean isReplaced(String path) {
+    private boolean isReplacedByStarter(String path) {
         Optional<Path> inKeptStarter = Optional.of(folder.files().get(path))
                 .filter(any -> draft.earlier().hasNamedStarter());
         return publication
@@ -97,8 +97,8 @@ final class HandoutSummary {
                 + (roles.exercise().isTestsOnly()
                         ? line("the classes to test, and their mutants", paths(FileRole.LEARNER))
                         : "")
-                + line("given files", paths(FileRole.GIVEN).filter(path -> !isReplaced(path)))
-                + line("visible tests and their data", paths(FileRole.TESTS).filter(path -> !isReplaced(path)))
+                + line("given files", paths(FileRole.GIVEN).filter(path -> !isReplacedByStarter(path)))
+                + line("visible tests and their data", paths(FileRole.TESTS).filter(path -> !isReplacedByStarter(path)))
                 + line(
                         "libraries",
                         Stream.of(libraries.jars(), libraries.offered())
@@ -113,13 +113,13 @@ final class HandoutSummary {
                 + line(
                         "the solution's copies, since learners get the starter's (--visible FILE hands one out)",
                         Stream.concat(paths(FileRole.TESTS, FileRole.PRIVATE), unused.stream())
-                                .filter(path -> isReplaced(path) && !publication.isSameInStarter(path)))
+                                .filter(path -> isReplacedByStarter(path) && !publication.isSameInStarter(path)))
                 + line(
                         "hidden tests and private files (--visible NAME hands one out)",
                         Stream.concat(
-                                paths(FileRole.PRIVATE).filter(path -> !isReplaced(path)),
+                                paths(FileRole.PRIVATE).filter(path -> !isReplacedByStarter(path)),
                                 roles.with(FileRole.TESTS).stream()
-                                        .filter(test -> !isReplaced(test.path()))
+                                        .filter(test -> !isReplacedByStarter(test.path()))
                                         .flatMap(test -> roles.cutFrom(test).stream())))
                 + line(
                         "the marked parts of",
@@ -131,7 +131,7 @@ final class HandoutSummary {
                                 .map(page -> page.getFileName().toString()))
                 + line(
                         "other files (--given FILE hands one out)",
-                        unused.stream().filter(path -> !isReplaced(path)));
+                        unused.stream().filter(path -> !isReplacedByStarter(path)));
     }
 
     /** The starter may lie inside the exercise. Then its files have no role there, but learners get them. */
@@ -149,9 +149,10 @@ final class HandoutSummary {
         return folder.starterFiles().isNamed() || draft.earlier().hasNamedStarter();
     }
 
+    /** Whether the file's role was guessed: no option, starter or earlier import has decided it. */
     private boolean isGuess(String path) {
         return !published.contains(path)
-                && !isReplaced(path)
+                && !isReplacedByStarter(path)
                 && draft.earlier().roleOf(path).isEmpty();
     }
 
@@ -189,13 +190,13 @@ final class HandoutSummary {
                                                         !roles.cutFrom(test).isEmpty())
                                                 .map(ExerciseSource::path))
                                 .filter(path -> publication.options().hidden().isEmpty()
-                                        && isReplaced(path)
+                                        && isReplacedByStarter(path)
                                         && publication.isSameInStarter(path)))
                 + line(
                         "these have changed, and learners may still see them (--starter DIR compares them)",
                         draft.earlier().published().stream()
                                 .filter(path -> publication.isHandedOut(path)
                                         && !published.contains(path)
-                                        && !isReplaced(path)));
+                                        && !isReplacedByStarter(path)));
     }
 }

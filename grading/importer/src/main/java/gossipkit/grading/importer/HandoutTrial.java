@@ -25,11 +25,11 @@ import org.apache.commons.io.FilenameUtils;
 /** Checks after an import that the handout builds once the reference is put into it. No build script is run. */
 final class HandoutTrial {
 
-    private static final Pattern SCRIPT = Pattern.compile(
+    private static final Pattern BUILD_SCRIPT = Pattern.compile(
             "(?i)(.*/)?((pom|build)\\.xml|makefile|gradlew|mvnw|\\.classpath|.*\\.(gradle|kts|iml|sh|bat|cmd))");
 
     /** Matches script text that is not a path: a comment, or a variable for a folder such as {@code $ROOT/}. */
-    private static final Pattern NO_PATH =
+    private static final Pattern NON_PATH_TEXT =
             Pattern.compile("(?m)(?s:<!--.*?-->)|^\\s*(#|//).*|(\\w+://)?\\$[{(]?[\\w.]+[})$]?/");
 
     private static final Pattern PATH = Pattern.compile("[\\p{L}\\w./\\\\+-]+");
@@ -54,10 +54,10 @@ final class HandoutTrial {
 
     String text() throws IOException {
         List<String> problems = new ArrayList<>(compileErrors());
-        List<String> lacking = lackingFiles();
+        List<String> missing = missingFiles();
         handout.keySet().stream()
-                .filter(SCRIPT.asMatchPredicate())
-                .forEach(script -> namedBy(script, lacking)
+                .filter(BUILD_SCRIPT.asMatchPredicate())
+                .forEach(script -> namedBy(script, missing)
                         .forEach(path -> problems.add(script + " names " + path + ", which the handout lacks")));
         if (problems.isEmpty()) {
             return "\nThe handout compiles with the reference put in.\n";
@@ -98,7 +98,7 @@ final class HandoutTrial {
     }
 
     /** The project's files that the handout lacks at their path, and that neither learners nor a build create. */
-    private List<String> lackingFiles() throws IOException {
+    private List<String> missingFiles() throws IOException {
         Set<String> created = reference.stream()
                 .map(one -> FilenameUtils.getName(one.path()))
                 .collect(Collectors.toCollection(HashSet::new));
@@ -113,7 +113,8 @@ final class HandoutTrial {
 
     /** The files that the script mentions. A jar also counts if the script mentions only its folder. */
     private Stream<String> namedBy(String script, List<String> files) {
-        String text = NO_PATH.matcher(TextFile.decode(handout.get(script))).replaceAll(" ");
+        String text =
+                NON_PATH_TEXT.matcher(TextFile.decode(handout.get(script))).replaceAll(" ");
         Set<String> named = PATH.matcher(text)
                 .results()
                 .map(word -> FilenameUtils.normalizeNoEndSeparator(FilenameUtils.getPath(script) + word.group(), true))

@@ -32,7 +32,7 @@ final class HiddenTestHints {
     private final List<ExerciseSource> written;
     private final ImportOptions options;
     private final EarlierLab earlier;
-    private final Set<Element> marked = new HashSet<>();
+    private final Set<Element> hiddenSymbols = new HashSet<>();
     private final SortedSet<String> overruled = new TreeSet<>();
 
     /** @throws UsageError if an option names a member that no test class has */
@@ -63,18 +63,15 @@ final class HiddenTestHints {
             Set<String> keptBack = keptBackIn(file);
             exercise.types(file)
                     .flatMap(HiddenTestHints::withMembers)
-                    .filter(symbol -> byOption(symbol, file)
+                    .filter(symbol -> hiddenByOption(symbol, file)
                             .orElseGet(() ->
                                     keptBack.contains(HiddenTests.nameOf(symbol).replaceAll("[#$]", "."))
                                             || isHidden(symbol, file, hidesNewTests)))
-                    .forEach(marked::add);
+                    .forEach(hiddenSymbols::add);
         }
     }
 
-    /**
-     * The classes and members that differ from the starter's copy. Without such a copy: those that have code between
-     * markers such as {@code BEGIN SOLUTION}.
-     */
+    /** The classes and members that differ from the starter's copy, or without a copy, are marked as solution. */
     private Set<String> keptBackIn(ExerciseSource file) {
         if (options.published().anyMatch(file::isNamed)
                 || earlier.hasPublished(file.path(), file.file())
@@ -117,10 +114,11 @@ final class HiddenTestHints {
         return HIDDEN_WORD.matcher(rest).find();
     }
 
-    private Optional<Boolean> byOption(Element symbol, ExerciseSource file) {
+    /** True for {@code --hidden}, false for {@code --visible}, empty if neither applies. The narrowest name wins. */
+    private Optional<Boolean> hiddenByOption(Element symbol, ExerciseSource file) {
         boolean goesWithFile = HiddenTests.isTest(symbol)
                 || !file.declaresTests()
-                || isSecondClass(symbol, file) && !HiddenTests.runsTests(symbol);
+                || isOtherThanMainClass(symbol, file) && !HiddenTests.runsTests(symbol);
         String type = HiddenTests.nameOf(symbol).replaceFirst("[#$].*", "");
         // The name of a class means that class alone. To be safe, hiding the first class of a file hides the file.
         Predicate<String> meansFile = name -> ExerciseFolder.liesIn(file.path(), name)
@@ -136,17 +134,18 @@ final class HiddenTestHints {
                 .map(names -> options.hidden().stream().anyMatch(names));
     }
 
-    private static boolean isSecondClass(Element symbol, ExerciseSource file) {
+    private static boolean isOtherThanMainClass(Element symbol, ExerciseSource file) {
         return symbol instanceof TypeElement && !symbol.toString().equals(file.qualifiedName());
     }
 
     private boolean isSecondSolution(Element symbol, ExerciseSource file) {
-        return isSecondClass(symbol, file)
+        return isOtherThanMainClass(symbol, file)
                 && withMembers(symbol).noneMatch(HiddenTests::isTest)
                 && SOLUTION_NAME.matcher(symbol.getSimpleName()).matches()
                 && earlier.roleOf(file).isEmpty();
     }
 
+    /** Decides where no option does. What the earlier import decided stays, and new tests go by their hints. */
     private boolean isHidden(Element symbol, ExerciseSource file, boolean hidesNewTests) {
         String name = HiddenTests.nameOf(symbol);
         boolean wasHidden =
@@ -185,7 +184,7 @@ final class HiddenTestHints {
     }
 
     boolean hides(Element symbol) {
-        return marked.contains(symbol);
+        return hiddenSymbols.contains(symbol);
     }
 
     /** The tests that look hidden, but that the lab has handed out so far. */

@@ -46,10 +46,12 @@ final class HiddenTests {
     HiddenTests(List<JavaText> files, Set<String> privateNames, Predicate<Element> isMarked) {
         files.forEach(file -> file.nodes().forEach(node -> add(file, node, isMarked)));
         hidden.addAll(privateNames);
-        hideUsers();
-        Set<String> ofVisible = neededBy(visibleTests());
-        neededBy(hidden).stream().filter(name -> !ofVisible.contains(name)).forEach(hidden::add);
-        hideUsers();
+        hideDependentParts();
+        Set<String> neededByVisible = neededBy(visibleTests());
+        neededBy(hidden).stream()
+                .filter(name -> !neededByVisible.contains(name))
+                .forEach(hidden::add);
+        hideDependentParts();
     }
 
     /** The name of a class or member in {@code lab.yaml}. */
@@ -135,7 +137,7 @@ final class HiddenTests {
                 .reduce((outer, inner) -> inner);
     }
 
-    /** Fixtures, constructors and methods that may override another run although no code names them. */
+    /** Whether the member can run although no code names it, as a fixture, a constructor or an override does. */
     private static boolean isUsedImplicitly(Element member) {
         if (member instanceof TypeElement || isTest(member)) {
             return false;
@@ -155,7 +157,7 @@ final class HiddenTests {
                         .anyMatch(mark -> !mark.getAnnotationType().toString().matches("java\\..*|.*\\.Provide"));
     }
 
-    private void hideUsers() {
+    private void hideDependentParts() {
         for (boolean more = true; more; ) {
             more = hidden.addAll(parts.keySet().stream()
                     .filter(name -> !Collections.disjoint(parts.get(name).uses(), hidden))

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  * @param hidden tests, classes and files that learners do not get
  * @param visible tests that learners get, although they look hidden
  * @param excluded files, classes and checks that are no part of the lab
- * @param starter the folder with the teacher's own starter
- * @param solution the folder with the reference, if the exercise also holds the starter
+ * @param solution the folder with the reference, if the project also holds the starter
  * @param libraries jars, and folders of jars
  * @param includeDisabled whether tests count although they are marked as disabled
  * @param testsOnly whether learners get the classes, and write tests for them

@@ -85,20 +85,23 @@ record ImportSummary(
         SourceRoles roles = draft.roles();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
         for (FileRole role : List.of(FileRole.LEARNER, FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE)) {
-            roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
+            roles.with(role)
+                    .forEach(source -> rows.add(List.of(source.path(), role.key(), whatLearnersGet(source, role))));
             pathsWith(role)
                     .filter(path -> !path.endsWith(".java"))
                     .forEach(path -> rows.add(List.of(
                             path,
                             role.key(),
-                            hasOtherCopy(path)
+                            getsStartersCopy(path)
                                     ? "the starter's copy"
                                     : role == FileRole.PRIVATE ? "nothing" : "the file")));
         }
-        List<String> callable = draft.yaml().imported().texts("libraries");
+        List<String> callableJars = draft.yaml().imported().texts("libraries");
         for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
             rows.add(List.of(
-                    jar, "library", callable.contains(jar) ? "the file, and may call it" : "the file, for tests only"));
+                    jar,
+                    "library",
+                    callableJars.contains(jar) ? "the file, and may call it" : "the file, for tests only"));
         }
         for (String jar : LabYaml.namesOf(roles.exercise().libraries().offered())) {
             rows.add(List.of(jar, "library", "the file, for their own tests only"));
@@ -106,7 +109,7 @@ record ImportSummary(
         return new Columns(Set.of()).text(rows);
     }
 
-    private boolean hasOtherCopy(String path) {
+    private boolean getsStartersCopy(String path) {
         return draft.publication().copyOf(path).filter(draft::hasStarterFor).isPresent();
     }
 
@@ -115,9 +118,9 @@ record ImportSummary(
         return roles.keySet().stream().filter(path -> roles.get(path) == role);
     }
 
-    private String handedOut(ExerciseSource source, FileRole role) {
+    private String whatLearnersGet(ExerciseSource source, FileRole role) {
         SourceRoles roles = draft.roles();
-        if (role != FileRole.LEARNER && hasOtherCopy(source.path())) {
+        if (role != FileRole.LEARNER && getsStartersCopy(source.path())) {
             return "the starter's copy";
         }
         boolean isCut = !roles.cutFrom(source).isEmpty();

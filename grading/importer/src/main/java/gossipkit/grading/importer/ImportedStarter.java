@@ -19,11 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The starter that {@code lab import} stores in a lab: the teacher's own, or one generated from the reference.
- *
- * @param files the content of each file, by its path in the handout
- */
+/** An imported lab's starter, as file contents by handout path: the teacher's own, or one made from the reference. */
 record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
     private static final int HASH_DIGITS = 12;
 
@@ -48,17 +44,18 @@ record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
     static ImportedStarter of(SourceRoles roles, List<ImportedTask> tasks) throws IOException {
         ExerciseFolder folder = roles.exercise().folder();
         SortedMap<String, byte[]> files = new TreeMap<>();
-        Set<String> notTheLearners = roles.with(FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE).stream()
+        Set<String> nonLearnerClasses = roles.with(FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE).stream()
                 .map(ExerciseSource::qualifiedName)
                 .collect(Collectors.toSet());
-        for (ExerciseSource begun : folder.starter()) {
-            boolean looksPrivate = folder.sources().contains(begun)
-                    && (roles.isNamedAsModel(begun) || HiddenTestHints.saysHidden(begun.path(), roles.written()));
-            if (!notTheLearners.contains(begun.qualifiedName())
-                    && !folder.isOfTests(begun)
+        for (ExerciseSource starterFile : folder.starter()) {
+            boolean looksPrivate = folder.sources().contains(starterFile)
+                    && (roles.isNamedLikeSolution(starterFile)
+                            || HiddenTestHints.saysHidden(starterFile.path(), roles.written()));
+            if (!nonLearnerClasses.contains(starterFile.qualifiedName())
+                    && !folder.isTestCode(starterFile)
                     && !looksPrivate
-                    && !roles.isHiddenByOption(begun)) {
-                files.put(pathOf(begun, roles), Files.readAllBytes(begun.file()));
+                    && !roles.isHiddenByOption(starterFile)) {
+                files.put(pathOf(starterFile, roles), Files.readAllBytes(starterFile.file()));
             }
         }
         Origin origin = files.isEmpty() ? Origin.GENERATED : Origin.GUESSED;
@@ -68,16 +65,16 @@ record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
                 .toList();
         generate(missing, roles, tasks)
                 .forEach((source, text) -> files.put(source.path(), text.getBytes(StandardCharsets.UTF_8)));
-        addOwnTests(roles, files);
+        addStartersTests(roles, files);
         return new ImportedStarter(files, origin);
     }
 
     /** Adds the starter's version of each test that differs between the starter and the solution. */
-    private static void addOwnTests(SourceRoles roles, Map<String, byte[]> files) throws IOException {
+    private static void addStartersTests(SourceRoles roles, Map<String, byte[]> files) throws IOException {
         ExerciseFolder folder = roles.exercise().folder();
         for (ExerciseSource test : roles.with(FileRole.TESTS, FileRole.PRIVATE)) {
             if (folder.inStarter(test).isPresent()
-                    && folder.isOfTests(test)
+                    && folder.isTestCode(test)
                     && !roles.isHiddenByOption(test)
                     && !HiddenTestHints.saysHidden(test.path(), roles.written())
                     && !folder.isSameInStarter(test)
@@ -123,7 +120,7 @@ record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
     static String pathOf(ExerciseSource source, SourceRoles roles) {
         // A private test may lie in a folder that learners do not have.
         FileRole ofNeighbour = roles.with(FileRole.TESTS).isEmpty() ? FileRole.PRIVATE : FileRole.TESTS;
-        ExerciseSource neighbour = roles.exercise().folder().isOfTests(source)
+        ExerciseSource neighbour = roles.exercise().folder().isTestCode(source)
                 ? roles.with(ofNeighbour).get(0)
                 : roles.mainClass();
         return roles.exercise().used().stream()

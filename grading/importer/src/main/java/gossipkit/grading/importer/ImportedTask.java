@@ -30,14 +30,15 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
                     .filter(HiddenTests::runsTests)
                     .forEach(type -> classes.put(type.toString(), test));
         }
-        Set<String> declared = roles.written().stream()
+        Set<String> learnerNames = roles.written().stream()
                 .flatMap(one -> roles.skeleton(one).names().stream())
                 .collect(Collectors.toSet());
         return classes.keySet().stream()
                 .map(name -> new ImportedTask(
                         idOf(name, classes.keySet()), List.of(name), wordsOf(classes.get(name), roles)))
-                .sorted(Comparator.comparingLong((ImportedTask task) ->
-                                declared.stream().filter(task.words()::contains).count())
+                .sorted(Comparator.comparingLong((ImportedTask task) -> learnerNames.stream()
+                                .filter(task.words()::contains)
+                                .count())
                         .thenComparing(ImportedTask::id))
                 .toList();
     }
@@ -65,22 +66,22 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
 
     /** Returns the id {@code deposit} for {@code bank.DepositTest}, or a longer form if that id is not unique. */
     private static String idOf(String test, Set<String> all) {
-        return Stream.<UnaryOperator<String>>of(ImportedTask::shortId, name -> snake(ClassFiles.simpleName(name)))
+        return Stream.<UnaryOperator<String>>of(ImportedTask::shortId, name -> snakeCase(ClassFiles.simpleName(name)))
                 .filter(form ->
                         all.stream().map(form).filter(form.apply(test)::equals).count() == 1)
                 .map(form -> form.apply(test))
                 .filter(id -> !id.equals(Item.GUARANTEES.id()))
                 .findFirst()
-                .orElse(snake(test.replace('.', '_')));
+                .orElse(snakeCase(test.replace('.', '_')));
     }
 
     private static String shortId(String test) {
-        return snake(ClassFiles.simpleName(test)
+        return snakeCase(ClassFiles.simpleName(test)
                 .replaceFirst(
                         "^Tests?_?(?=\\p{Lu})|(?<=[^_])_?(Tests?|TestCase|Properties|Property|Spec|Checks)$", ""));
     }
 
-    private static String snake(String name) {
+    private static String snakeCase(String name) {
         return CheckInfo.kebab(name).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
     }
 

@@ -8,16 +8,17 @@ import java.util.regex.Pattern;
 /** Picks the instruction pages of an imported project by their file names, and skips answer keys and notes. */
 final class InstructionPages {
 
-    private static final String WORD =
+    private static final String INSTRUCTION_WORD =
             "(readme|instruction|introduction|assignment|exercise|task|spec|problem|question|description|handout|aufgabe|[eé]nonc|sujet|lab|hw)";
-    private static final String TYPE = "\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)";
-    private static final Pattern CANDIDATE = Pattern.compile("(?i)([^/]+/)?" + WORD + "[^/]*" + TYPE + "|readme");
+    private static final String EXTENSION = "\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)";
+    private static final Pattern CANDIDATE =
+            Pattern.compile("(?i)([^/]+/)?" + INSTRUCTION_WORD + "[^/]*" + EXTENSION + "|readme");
 
     /** Matches a name that consists only of numbers and the words above, and so surely belongs to instructions. */
-    private static final Pattern CERTAIN = Pattern.compile("(?i)(docs?/)?(" + WORD
-            + "(s|n|[eé]|ification|nstellung)?[-_ ./\\d]*?)+(\\.append|[._-](en|de|fr|es))?(" + TYPE + ")?");
+    private static final Pattern CERTAIN = Pattern.compile("(?i)(docs?/)?(" + INSTRUCTION_WORD
+            + "(s|n|[eé]|ification|nstellung)?[-_ ./\\d]*?)+(\\.append|[._-](en|de|fr|es))?(" + EXTENSION + ")?");
 
-    private static final Pattern OF_TEACHER = Pattern.compile(
+    private static final Pattern TEACHER_ONLY_WORD = Pattern.compile(
             "(?i)rubric|marking|grading|grader|(?<![a-z])(keys?|marks|grades|notes|ans|sols|model|ta|private|internal)(?![a-z])");
 
     private InstructionPages() {}
@@ -39,6 +40,6 @@ final class InstructionPages {
     static boolean looksPrivate(String path) {
         String words = path.replaceAll("(?<=[a-z])(?=[A-Z])", "-");
         return ExerciseFolder.SOLUTION.matcher(words).find()
-                || OF_TEACHER.matcher(words).find();
+                || TEACHER_ONLY_WORD.matcher(words).find();
     }
 }

@@ -16,27 +16,24 @@ import java.util.SortedMap;
 /** Writes the part of the output of {@code lab import --update} that lists the changed files and checks. */
 record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
 
-    /**
-     * @param updated the folder of the updated lab
-     * @param backup where the lab's earlier version is kept
-     */
+    /** Compares the earlier lab with the one in {@code updated}, and names the backup. */
     String text(Path updated, Path backup) throws IOException {
         List<String> lines = new ArrayList<>();
-        if (earlier.isOld()) {
+        if (earlier.hasOldLayout()) {
             lines.add(note(
                     "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
             lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
         } else {
             for (String folder : List.of("project/", "starter/", "lib/", "offered/")) {
-                addFiles(
+                addChangedFiles(
                         folder,
                         CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")),
                         lines);
             }
         }
-        addChecks(lines);
+        addChangedChecks(lines);
         draft.roles()
-                .marks()
+                .hints()
                 .overruled()
                 .forEach(test -> lines.add(
                         note("Still visible", test + " looks hidden, but was visible so far. --hidden hides it")));
@@ -54,7 +51,7 @@ record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
         return String.join("", lines);
     }
 
-    private void addFiles(String folder, SortedMap<String, byte[]> now, List<String> lines) throws IOException {
+    private void addChangedFiles(String folder, SortedMap<String, byte[]> now, List<String> lines) throws IOException {
         SortedMap<String, byte[]> before = earlier.files(folder);
         now.forEach((path, content) -> {
             byte[] old = before.remove(path.substring(folder.length()));
@@ -65,7 +62,7 @@ record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
         before.keySet().forEach(path -> lines.add(note("Removed file", folder + path)));
     }
 
-    private void addChecks(List<String> lines) {
+    private void addChangedChecks(List<String> lines) {
         for (CheckInfo check : draft.tasks().stream()
                 .flatMap(task -> task.among(checks.checks()).stream())
                 .toList()) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The lab that {@code lab import} proposes before any test has run: file roles, tasks, starter and lab.yaml. */
 final class LabDraft {
     private final SourceRoles roles;
-    private final NonJavaFileRoles others;
+    private final NonJavaFileRoles nonJavaRoles;
     private final LabYaml yaml;
     private final List<ImportedTask> tasks;
     private final PublishedFiles publication;
@@ -24,8 +24,8 @@ final class LabDraft {
         this.earlier = earlier;
         roles = new SourceRoles(exercise, options, earlier);
         exercise.libraries().requireNoClassOf(roles.with(FileRole.LEARNER, FileRole.PRIVATE));
-        others = new NonJavaFileRoles(roles, options, earlier);
-        yaml = new LabYaml(lab, roles, others, earlier);
+        nonJavaRoles = new NonJavaFileRoles(roles, options, earlier);
+        yaml = new LabYaml(lab, roles, nonJavaRoles, earlier);
         List<ImportedTask> found = ImportedTask.of(roles);
         tasks = earlier.exists()
                 ? earlier.tasks().stream()
@@ -90,7 +90,7 @@ final class LabDraft {
     }
 
     List<Path> instructions() {
-        return others.instructions();
+        return nonJavaRoles.instructions();
     }
 
     LabYaml yaml() {

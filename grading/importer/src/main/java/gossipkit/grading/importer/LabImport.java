@@ -41,10 +41,7 @@ public final class LabImport {
     private final JavaRelease release;
     private final Consumer<String> progress;
 
-    /**
-     * @param progress receives status messages
-     * @throws UsageError if no lab of a course can have that name
-     */
+    /** Throws a {@link UsageError} if no lab of a course can have that name. */
     public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
         if (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab)) {
             throw new UsageError(
@@ -61,12 +58,7 @@ public final class LabImport {
         release.requireAvailable();
     }
 
-    /**
-     * Imports the exercise in that folder.
-     *
-     * @return what was done, for the user
-     * @throws UsageError if the exercise cannot become a lab; then nothing is written
-     */
+    /** Imports the exercise, and returns a summary for the user. After a {@link UsageError}, nothing is written. */
     public String from(Path folder, ImportOptions options) {
         if (Files.exists(target)) {
             throw new UsageError(target + " exists already: add --update, or choose another name");
@@ -74,12 +66,7 @@ public final class LabImport {
         return run(folder, options);
     }
 
-    /**
-     * Imports a new version of the exercise, and keeps what the teacher has set.
-     *
-     * @param folder if empty, the lab's own copy, which the teacher has edited
-     * @throws UsageError if the update fails; the lab then stays unchanged
-     */
+    /** Imports the folder, or else the lab's own copy, and keeps the teacher's settings. A failure changes nothing. */
     public String update(Optional<Path> folder, ImportOptions options) {
         if (!Files.exists(target)) {
             throw new UsageError("there is no lab " + target + " to update: correct its name, or leave out --update");
@@ -89,12 +76,7 @@ public final class LabImport {
         return run(folder.orElse(target.resolve("project")), options);
     }
 
-    /**
-     * Tries the handout of the imported lab, and says what it lacks.
-     *
-     * @param handout the files that learners get, by their paths
-     * @param folder the exercise; if empty, the lab's own copy
-     */
+    /** Says what the handout (contents by path) lacks of the exercise in the folder, or else of the lab's own copy. */
     public String tryHandout(SortedMap<String, byte[]> handout, Optional<Path> folder) throws IOException {
         progress.accept("trying the handout");
         return new HandoutTrial(target, folder.orElse(target.resolve("project")), handout, release).text();
@@ -110,7 +92,7 @@ public final class LabImport {
                     new CompiledExercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
             LabDraft draft = new LabDraft(lab, exercise, options, earlier);
             draft.writeTo(trial);
-            ImportSummary summary = complete(draft, trial, options, earlier);
+            ImportSummary summary = completeDraft(draft, trial, options, earlier);
             String text = earlier.exists()
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
                             + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
@@ -131,13 +113,14 @@ public final class LabImport {
     }
 
     /** Runs the tests, and adds what follows from them: points, limits, the pass mark and mutants. */
-    private ImportSummary complete(LabDraft draft, Path folder, ImportOptions options, EarlierLab earlier)
+    private ImportSummary completeDraft(LabDraft draft, Path folder, ImportOptions options, EarlierLab earlier)
             throws IOException {
         LabYaml yaml = draft.yaml();
         excludeChecks(options.excluded(), draft, folder);
         Lab tried = ProjectBuild.lab(sourcesIn(folder), release);
         List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
-        LabTrial.Result trial = earlier.exists() ? trial(tried, draft, folder) : firstTrial(tried, draft, folder);
+        LabTrial.Result trial =
+                earlier.exists() ? trial(tried, draft, folder) : trialWithLocaleFallback(tried, draft, folder);
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
             throw draft.roles()
@@ -183,7 +166,7 @@ public final class LabImport {
     }
 
     /** If the trial fails with the default locale en-US, retries it with the locale en. */
-    private LabTrial.Result firstTrial(Lab tried, LabDraft draft, Path folder) throws IOException {
+    private LabTrial.Result trialWithLocaleFallback(Lab tried, LabDraft draft, Path folder) throws IOException {
         try {
             return trial(tried, draft, folder);
         } catch (UsageError withCountry) {

@@ -49,7 +49,7 @@ public final class LabTrial {
     private static final int SEEDS = 4;
 
     private final Lab lab;
-    private final TrialRunner bench;
+    private final TrialRunner runner;
     private final Set<String> countedBefore;
     private final SortedMap<String, String> leftOut = new TreeMap<>();
     private final List<String> passedByStarter = new ArrayList<>();
@@ -86,13 +86,13 @@ public final class LabTrial {
         }
     }
 
-    private LabTrial(Lab lab, TrialRunner bench, Set<String> countedBefore) {
+    private LabTrial(Lab lab, TrialRunner runner, Set<String> countedBefore) {
         this.countedBefore = countedBefore;
         this.lab = lab;
-        this.bench = bench;
+        this.runner = runner;
     }
 
-    /** Repeats the trial of a lab of the course. */
+    /** Runs the trial again for a lab that is already imported. */
     public static Result repeat(Lab lab, KitFolder kit) throws IOException {
         if (!lab.isImported()) {
             throw new UsageError(lab + " is not an imported lab");
@@ -127,16 +127,16 @@ public final class LabTrial {
 
     private Result run(List<CheckInfo> all, SubjectSources reference, Path starter, Consumer<String> progress)
             throws Ungradable {
-        Pattern chance = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
-        int seeds = lab.project().tests(true).values().stream().anyMatch(chance.asPredicate())
-                        || reference.files().values().stream().anyMatch(chance.asPredicate())
+        Pattern randomness = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
+        int seeds = lab.project().tests(true).values().stream().anyMatch(randomness.asPredicate())
+                        || reference.files().values().stream().anyMatch(randomness.asPredicate())
                 ? SEEDS
                 : 1;
         progress.accept("running the tests on the reference");
-        CompiledSubject compiled = bench.subjects().compile(reference);
-        tryReference(bench.link(compiled), all, seeds);
+        CompiledSubject compiled = runner.subjects().compile(reference);
+        tryReference(runner.link(compiled), all, seeds);
         boolean starterHasRun = tryStarter(starter);
-        leaveOutFreeTests(new FreeTests(bench, compiled, limitFactor()), starterHasRun);
+        leaveOutFreeTests(new FreeTests(runner, compiled, limitFactor()), starterHasRun);
         return new Result(
                 checks.keySet().stream().map(CheckInfo::id).toList(),
                 rows,
@@ -144,7 +144,7 @@ public final class LabTrial {
                 passedByStarter,
                 missingInStarter,
                 limitFactor(),
-                new MutantSearch(bench, reference, checks, seeds).run(progress));
+                new MutantSearch(runner, reference, checks, seeds).run(progress));
     }
 
     /** The sources that are graded if a learner hands in that folder. */
@@ -155,14 +155,14 @@ public final class LabTrial {
     private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
         Set<String> problems = new LinkedHashSet<>();
         CallLimits limits = CallLimits.times(LIMIT_FACTOR_MAX);
-        boolean passAlone = true;
+        boolean failuresPassAlone = true;
         for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
             for (CheckInfo check : all) {
-                CheckAnswer answer = bench.run(reference, check, seed, limits);
+                CheckAnswer answer = runner.run(reference, check, seed, limits);
                 rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
                 Kind kind = answer.ending().kind();
-                if (passAlone && kind != Kind.PASSED && kind != Kind.SKIPPED) {
-                    passAlone = !kind.isCutOff() && bench.passesAlone(reference, check, seed, limits);
+                if (failuresPassAlone && kind != Kind.PASSED && kind != Kind.SKIPPED) {
+                    failuresPassAlone = !kind.isCutOff() && runner.passesAlone(reference, check, seed, limits);
                 }
                 switch (kind) {
                     case PASSED -> checks.putIfAbsent(check, answer.usage());
@@ -175,7 +175,7 @@ public final class LabTrial {
             }
         }
         checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
-        if (!problems.isEmpty() && passAlone) {
+        if (!problems.isEmpty() && failuresPassAlone) {
             throw new InterferingTests(problems);
         } else if (!problems.isEmpty()) {
             int more = problems.size() - PROBLEMS_SHOWN;
@@ -219,9 +219,9 @@ public final class LabTrial {
     /** Returns whether the starter can be graded. */
     private boolean tryStarter(Path folder) {
         try {
-            LinkedSubject starter = bench.link(bench.subjects().compile(handedIn("the starter", lab, folder)));
+            LinkedSubject starter = runner.link(runner.subjects().compile(handedIn("the starter", lab, folder)));
             for (CheckInfo check : checks.keySet()) {
-                Ending ending = bench.run(starter, check, 1, CallLimits.times(limitFactor()))
+                Ending ending = runner.run(starter, check, 1, CallLimits.times(limitFactor()))
                         .ending();
                 if (ending.kind() == Kind.NOT_COMPILED) {
                     missingInStarter.add(ending.message());

@@ -35,55 +35,55 @@ final class LabYaml {
     private final LabYamlEditor imported;
     private final SortedMap<String, FileRole> roles;
 
-    LabYaml(String lab, SourceRoles java, NonJavaFileRoles others, EarlierLab earlier) {
+    LabYaml(String lab, SourceRoles javaRoles, NonJavaFileRoles nonJavaRoles, EarlierLab earlier) {
         card = earlier.card();
         LabYamlEditor exercise = card.in("exercise");
         imported = exercise.in("imported");
         if (!earlier.exists()) {
             card.put("id", lab);
-            card.put("title", title(java, others));
+            card.put("title", title(javaRoles, nonJavaRoles));
             // Not the locale of this machine: an import gives the same lab everywhere.
             imported.put("locale", "en-US");
         }
         if (!imported.keys().contains(CheckLimits.STRICT_KEY)) {
             imported.put(CheckLimits.STRICT_KEY, earlier.isStrict());
         }
-        if (java.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
-            exercise.put("class", java.mainClass().name());
+        if (javaRoles.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
+            exercise.put("class", javaRoles.mainClass().name());
         }
-        if (earlier.isOld()) {
+        if (earlier.hasOldLayout()) {
             List.of("implements", "constructor").forEach(exercise::remove);
             List.of("classes", "given", "runsIn", "standIn", "packages").forEach(imported::remove);
         }
-        roles = new TreeMap<>(others.roles());
+        roles = new TreeMap<>(nonJavaRoles.roles());
         for (FileRole role : FileRole.values()) {
-            java.with(role).forEach(source -> roles.put(source.path(), role));
+            javaRoles.with(role).forEach(source -> roles.put(source.path(), role));
         }
-        java.exercise().folder().files().keySet().stream()
+        javaRoles.exercise().folder().files().keySet().stream()
                 .filter(path -> path.endsWith(".java"))
                 .forEach(path -> roles.putIfAbsent(path, FileRole.UNUSED));
         listRoles(earlier);
-        imported.put("hidden", java.cut());
-        extend("resources", others.resources(), this::exists);
-        if (!others.workingDirectory().equals(".")) {
-            imported.putIfAbsent("workingDirectory", others.workingDirectory());
+        imported.put("hidden", javaRoles.cut());
+        extendList("resources", nonJavaRoles.resources(), this::exists);
+        if (!nonJavaRoles.workingDirectory().equals(".")) {
+            imported.putIfAbsent("workingDirectory", nonJavaRoles.workingDirectory());
         }
-        ExerciseJars libraries = java.exercise().libraries();
-        extend(
+        ExerciseJars libraries = javaRoles.exercise().libraries();
+        extendList(
                 "libraries",
-                namesOf(libraries.usedBy(java.with(FileRole.LEARNER, FileRole.GIVEN))),
+                namesOf(libraries.usedBy(javaRoles.with(FileRole.LEARNER, FileRole.GIVEN))),
                 namesOf(libraries.jars())::contains);
     }
 
-    private static String title(SourceRoles java, NonJavaFileRoles others) {
-        return others.instructions().stream()
+    private static String title(SourceRoles javaRoles, NonJavaFileRoles nonJavaRoles) {
+        return nonJavaRoles.instructions().stream()
                 .filter(path -> path.toString().endsWith(".md"))
                 .flatMap(path -> HEADING.matcher(SolutionMarkers.strip(path.toString(), TextFile.read(path)))
                         .results()
                         .limit(1))
                 .map(heading -> heading.group(1))
                 .findFirst()
-                .orElse(java.mainClass().name());
+                .orElse(javaRoles.mainClass().name());
     }
 
     static List<String> namesOf(Collection<Path> jars) {
@@ -121,7 +121,7 @@ final class LabYaml {
         }
     }
 
-    private void extend(String key, Collection<String> more, Predicate<String> isValid) {
+    private void extendList(String key, Collection<String> more, Predicate<String> isValid) {
         imported.put(
                 key,
                 Stream.concat(imported.texts(key).stream(), more.stream())
@@ -139,13 +139,12 @@ final class LabYaml {
         return card;
     }
 
-    /** The settings below {@code imported}. */
     LabYamlEditor imported() {
         return imported;
     }
 
     void leaveOut(Collection<String> checks) {
-        extend("leftOut", checks, any -> true);
+        extendList("leftOut", checks, any -> true);
     }
 
     /** Adds what the trial has found. Limits that the teacher has raised stay. */

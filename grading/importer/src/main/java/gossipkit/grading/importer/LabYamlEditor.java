@@ -65,6 +65,7 @@ record LabYamlEditor(MappingNode node) {
                 : Optional.of(node.getValue().get(index).getValueNode());
     }
 
+    /** Sets the value. An equal value is left alone, which keeps its layout and comments. */
     void put(String key, Object value) {
         int index = keys().indexOf(key);
         if (index < 0) {

@@ -30,7 +30,7 @@ final class LogicDetector {
                         .map(TreePath::getLeaf)
                         .filter(node ->
                                 source.start(node) >= source.start(type) && source.end(node) <= source.end(type))
-                        .anyMatch(node -> computes(node, isException(type))));
+                        .anyMatch(node -> hasLogic(node, isException(type))));
     }
 
     static boolean isException(JavaText source) {
@@ -41,7 +41,7 @@ final class LogicDetector {
         return String.valueOf(type.getExtendsClause()).matches(".*(Exception|Error|Throwable)");
     }
 
-    private static boolean computes(Tree node, boolean inException) {
+    private static boolean hasLogic(Tree node, boolean inException) {
         if (node instanceof MethodTree method && method.getBody() != null) {
             String name = method.getName().toString();
             return !BOILERPLATE.contains(name)

@@ -18,36 +18,36 @@ final class MarkedStarter {
 
     private MarkedStarter() {}
 
-    /**
-     * Returns the file without its marked parts. Empty if the rest may still reveal the solution: no marked part is in
-     * a method that the tests name, or an unknown marker remains.
-     */
+    /** The file without its marked parts; empty if no tested method is cut, or an unknown marker remains. */
     static Optional<String> of(ExerciseSource source, SourceRoles roles) {
         JavaText tree = roles.exercise().tree(source);
         Set<String> tested = roles.with(FileRole.TESTS, FileRole.PRIVATE).stream()
                 .flatMap(test -> test.words().stream())
                 .collect(Collectors.toSet());
         StringBuilder text = new StringBuilder();
-        int copied = 0;
-        boolean isTested = false;
+        int copiedUpTo = 0;
+        boolean cutsTestedMethod = false;
         for (SolutionMarkers.Region region : source.marked()) {
             String marked = source.text().substring(region.start(), region.end());
             Optional<MethodTree> method = methodAround(region, tree)
                     .filter(any ->
                             region.isSolution() && !JavaLexer.tokens(marked).isEmpty());
-            isTested |= method.filter(one -> tested.contains(one.getName().toString()))
+            cutsTestedMethod |= method.filter(
+                            one -> tested.contains(one.getName().toString()))
                     .isPresent();
-            text.append(source.text(), copied, region.start()).append(region.replacement());
-            if (method.isPresent() && region.replacement().isBlank() && needsEnd(method.get(), source, tree, region)) {
+            text.append(source.text(), copiedUpTo, region.start()).append(region.replacement());
+            if (method.isPresent()
+                    && region.replacement().isBlank()
+                    && needsThrow(method.get(), source, tree, region)) {
                 text.append(marked.replaceFirst("(?s)\\S.*", ""))
                         .append("throw new UnsupportedOperationException(\"TODO: "
                                 + method.get().getName() + "\");")
                         .append(marked.endsWith("\n") ? "\n" : "");
             }
-            copied = region.end();
+            copiedUpTo = region.end();
         }
-        String rest = text + source.text().substring(copied);
-        return isTested && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
+        String rest = text + source.text().substring(copiedUpTo);
+        return cutsTestedMethod && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
     }
 
     private static Optional<MethodTree> methodAround(SolutionMarkers.Region region, JavaText tree) {
@@ -59,8 +59,8 @@ final class MarkedStarter {
                 .reduce((outer, inner) -> inner);
     }
 
-    /** Whether the method needs a throw statement: the region ends it, and no other region leaves stub code. */
-    private static boolean needsEnd(
+    /** Whether the region is the end of the method, and no region in the method leaves stub code. */
+    private static boolean needsThrow(
             MethodTree method, ExerciseSource source, JavaText tree, SolutionMarkers.Region region) {
         return method.getReturnType() != null
                 && tree.code(region.end(), tree.end(method)).equals("}")

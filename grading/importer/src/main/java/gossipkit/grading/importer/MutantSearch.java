@@ -28,14 +28,14 @@ import java.util.stream.IntStream;
 /** Generates the mutants of an imported lab: keeps, as diffs, the mutations of the reference that the tests kill. */
 public final class MutantSearch {
     /** Extra steps and calls for a mutant. The number is small, so that even a loop that builds a string ends soon. */
-    private static final int SPARE = 20_000;
+    private static final int EXTRA_ALLOWANCE = 20_000;
 
-    private final TrialRunner bench;
+    private final TrialRunner runner;
     private final SubjectSources reference;
     private final Map<CheckInfo, Usage> checks;
     private final int seeds;
     private final SortedMap<String, String> diffs = new TreeMap<>();
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> idCounters = new HashMap<>();
     private final Map<CheckInfo, Integer> kills = new HashMap<>();
     private int onlyHidden;
 
@@ -79,17 +79,18 @@ public final class MutantSearch {
         }
     }
 
-    MutantSearch(TrialRunner bench, SubjectSources reference, Map<CheckInfo, Usage> checks, int seeds) {
-        this.bench = bench;
+    MutantSearch(TrialRunner runner, SubjectSources reference, Map<CheckInfo, Usage> checks, int seeds) {
+        this.runner = runner;
         this.reference = reference;
         this.checks = checks;
         this.seeds = seeds;
     }
 
     Result run(Consumer<String> progress) throws Ungradable {
-        List<List<Mutation>> ofPit =
-                SourceMutations.of(reference, bench.subjects().compileWithoutGate(reference));
-        List<Mutation> all = ofPit.stream().flatMap(List::stream).distinct().toList();
+        List<List<Mutation>> editsPerPitMutation =
+                SourceMutations.of(reference, runner.subjects().compileWithoutGate(reference));
+        List<Mutation> all =
+                editsPerPitMutation.stream().flatMap(List::stream).distinct().toList();
         Set<Mutation> compiling = new HashSet<>();
         for (int i = 0; i < all.size(); i++) {
             progress.accept("mutant " + (i + 1) + " of " + all.size());
@@ -97,7 +98,7 @@ public final class MutantSearch {
                 compiling.add(all.get(i));
             }
         }
-        return new Result(diffs, onlyHidden, survived, stopped, (int) ofPit.stream()
+        return new Result(diffs, onlyHidden, survived, stopped, (int) editsPerPitMutation.stream()
                 .filter(edits -> Collections.disjoint(compiling, edits))
                 .count());
     }
@@ -107,7 +108,7 @@ public final class MutantSearch {
         SortedMap<String, String> files = new TreeMap<>(reference.files());
         files.put(mutation.file(), mutation.text());
         try {
-            killerOf(bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
+            killerOf(runner.link(runner.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
                     .ifPresent(killer -> keep(mutation, killer, files));
             return true;
         } catch (Ungradable why) {
@@ -116,7 +117,7 @@ public final class MutantSearch {
         }
     }
 
-    /** The first check that kills the mutant with every seed. Hitting these tight limits does not count as a kill. */
+    /** The first check that kills the mutant with every seed. Hitting a step or call limit is no kill. */
     private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
         // Visible checks run first. Within a task, checks are ordered by their kills so far, then by cost.
         Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::hidden)
@@ -128,7 +129,7 @@ public final class MutantSearch {
                     new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
             Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
                     .mapToObj(seed ->
-                            bench.run(mutant, check, seed, limits).ending().kind())
+                            runner.run(mutant, check, seed, limits).ending().kind())
                     .filter(kind -> kind != Kind.FAILED && kind != Kind.CRASHED)
                     .findFirst();
             if (noKill.isEmpty()) {
@@ -150,7 +151,7 @@ public final class MutantSearch {
                 .mapToLong(used)
                 .max()
                 .orElseThrow();
-        return most * LimitFactor.HEADROOM + SPARE;
+        return most * LimitFactor.HEADROOM + EXTRA_ALLOWANCE;
     }
 
     private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {
@@ -160,14 +161,14 @@ public final class MutantSearch {
         String stem = (reference.lab() + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-"
                         + mutation.kind())
                 .replaceAll("-+", "-");
-        String id = stem + "-" + numbers.merge(stem, 1, Integer::sum);
+        String id = stem + "-" + idCounters.merge(stem, 1, Integer::sum);
         List<String> header = List.of(
                 "id: " + id,
                 "title: " + mutation.what() + " in " + place,
                 "origin: pit",
                 "declared: " + killer.item().id(),
                 "wrong: PIT, in line " + mutation.line() + " of " + mutation.file() + ": " + mutation.what());
-        diffs.put(id, bench.subjects().mutants().module().diff(id, header, reference.files(), files));
+        diffs.put(id, runner.subjects().mutants().module().diff(id, header, reference.files(), files));
     }
 
     /** Learners see ids and titles, so these name only what the starter has. */

@@ -21,25 +21,22 @@ import java.util.stream.Stream;
 public final class MutatedLine {
 
     private static final Set<Kind> BITWISE = Set.of(Kind.AND, Kind.OR, Kind.XOR);
-    private static final Set<Kind> WITH_HIDDEN_CODE =
+    private static final Set<Kind> WITH_GENERATED_JUMPS =
             Set.of(Kind.ENHANCED_FOR_LOOP, Kind.SWITCH, Kind.SWITCH_EXPRESSION, Kind.ASSERT, Kind.TRY);
 
     private final JavaText source;
     private final SourceMutations edits;
     private final Mutant mutant;
 
-    /** A mutation as PIT reports it. */
+    /** A mutation as PIT reports it. Lines count from 1. */
     public interface Mutant {
-        /** The line number, from 1. */
         int line();
 
-        /** The name of the mutated method. */
         String method();
 
         /** The mutator's name, without its package. */
         String mutator();
 
-        /** The change, in PIT's words. */
         String description();
     }
 
@@ -49,16 +46,13 @@ public final class MutatedLine {
         this.mutant = mutant;
     }
 
-    /**
-     * The changed line without indentation; empty if the place is not certain, or spans lines.
-     *
-     * @param all the mutations of that file, those of each line in the order of their instructions
-     */
+    /** The changed line; empty if uncertain or multi-line. {@code all} has the file's mutations in bytecode order. */
     public static Optional<String> of(String text, Mutant mutant, List<? extends Mutant> all) {
-        return JavaText.parse(text).flatMap(source -> new MutatedLine(source, mutant).among(all));
+        return JavaText.parse(text).flatMap(source -> new MutatedLine(source, mutant).changedLine(all));
     }
 
-    private Optional<String> among(List<? extends Mutant> all) {
+    /** Pairs the n-th mutation of this kind with the n-th place in the expression, and edits this mutant's place. */
+    private Optional<String> changedLine(List<? extends Mutant> all) {
         List<TreePath> places = source.nodes().stream()
                 .filter(node -> mayHaveLine(node, mutant.line()) && editOf(node).isPresent())
                 .sorted(Comparator.comparingInt((TreePath node) -> source.end(node.getLeaf()))
@@ -68,7 +62,7 @@ public final class MutatedLine {
             return Optional.empty();
         }
         List<? extends Mutant> alike = all.stream()
-                .filter(other -> isAlike(other) && mayHaveLine(places.get(0), other.line()))
+                .filter(other -> isSameKind(other) && mayHaveLine(places.get(0), other.line()))
                 .toList();
         if (alike.size() != places.size()
                 || alike.stream().anyMatch(other -> !other.method().equals(mutant.method()))) {
@@ -86,7 +80,7 @@ public final class MutatedLine {
                         .strip());
     }
 
-    private boolean isAlike(Mutant other) {
+    private boolean isSameKind(Mutant other) {
         boolean removesCall = mutant.mutator().equals("VoidMethodCallMutator");
         return removesCall
                 ? other.description().equals(mutant.description())
@@ -114,7 +108,7 @@ public final class MutatedLine {
     /** Whether javac adds or inverts jumps for that node, in the mutated line. */
     private boolean hasImplicitJumps(TreePath node) {
         Kind kind = node.getLeaf().getKind();
-        if (WITH_HIDDEN_CODE.contains(kind)) {
+        if (WITH_GENERATED_JUMPS.contains(kind)) {
             return source.lineAt(source.start(node.getLeaf())) == mutant.line();
         }
         boolean mayBeGuard = node.getParentPath().getLeaf().getKind() == Kind.CASE;

@@ -28,7 +28,7 @@ import org.apache.commons.io.FilenameUtils;
 final class NonJavaFileRoles {
     private static final Pattern RESOURCE = Pattern.compile("((?:.*?/)?resources)/.*");
 
-    private static final Pattern OF_PROJECT = Pattern.compile(
+    private static final Pattern BUILD_FILE = Pattern.compile(
             "(?i)pom\\.xml|build\\.xml|(build|settings)\\.gradle(\\.kts)?|gradle(\\.properties|w|w\\.bat|/.*)");
 
     private static final Pattern LICENCE = Pattern.compile("(?i)(licen[sc]e|copying|notice)[^/]*");
@@ -36,7 +36,7 @@ final class NonJavaFileRoles {
     private static final String JUNIT_SETTINGS = "junit-platform.properties";
 
     /** Libraries read these files, although no code names them. */
-    private static final Pattern SETTINGS =
+    private static final Pattern LIBRARY_SETTINGS =
             Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
 
     private static final Pattern NOTES = Pattern.compile("(?i).*(marking|rubric|answer.?key)[^/]*");
@@ -72,14 +72,14 @@ final class NonJavaFileRoles {
         for (FileRole role : List.of(FileRole.LEARNER, FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE)) {
             java.with(role).forEach(source -> addNamedIn(source, role));
         }
-        inNamedFolders.forEach((path, role) -> roles.putIfAbsent(path, unlessInDoubt(path, role)));
+        inNamedFolders.forEach((path, role) -> roles.putIfAbsent(path, privateIfInDoubt(path, role)));
         addResourceFolders();
         roles.replaceAll((path, role) -> HiddenTestHints.saysHidden(path, java.written()) ? FileRole.PRIVATE : role);
         handOut(LICENCE.asMatchPredicate());
         instructions = InstructionPages.among(
                 files.keySet().stream().filter(path -> !roles.containsKey(path)).toList());
         if (!starter.isNamed() && !earlier.hasNamedStarter()) {
-            handOut(OF_PROJECT.asMatchPredicate());
+            handOut(BUILD_FILE.asMatchPredicate());
             handOut(instructions::contains).forEach(this::handOutIllustrations);
         }
         files.keySet().forEach(path -> earlier.roleOf(path).ifPresent(role -> roles.put(path, role)));
@@ -100,7 +100,7 @@ final class NonJavaFileRoles {
     }
 
     private void compareWithStarter(String path) {
-        if (starter.hasOther(path) && !SETTINGS.matcher(path).matches()) {
+        if (starter.hasDifferentCopy(path) && !LIBRARY_SETTINGS.matcher(path).matches()) {
             roles.computeIfPresent(path, (same, role) -> role == FileRole.UNUSED ? role : FileRole.PRIVATE);
         } else if (!starter.isNamed() && roles.get(path) == FileRole.PRIVATE && starter.replacesAnother(path)) {
             roles.put(path, FileRole.TESTS);
@@ -113,10 +113,10 @@ final class NonJavaFileRoles {
     }
 
     /** The role of a file that code may reach, although no string has its whole name. */
-    private FileRole unlessInDoubt(String path, FileRole likely) {
+    private FileRole privateIfInDoubt(String path, FileRole likely) {
         if (path.endsWith(JUNIT_SETTINGS)) {
             return FileRole.GIVEN;
-        } else if (SETTINGS.matcher(path).matches() || starter.isNamed() && starter.hasSame(path)) {
+        } else if (LIBRARY_SETTINGS.matcher(path).matches() || starter.isNamed() && starter.hasSame(path)) {
             return likely == FileRole.PRIVATE ? FileRole.TESTS : likely;
         }
         List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
@@ -127,10 +127,10 @@ final class NonJavaFileRoles {
                             .anyMatch(stems::contains);
             return isShown ? likely : FileRole.PRIVATE;
         }
-        return isUnreached(path) || NOTES.matcher(path).matches() ? FileRole.PRIVATE : likely;
+        return isProbablyUnread(path) || NOTES.matcher(path).matches() ? FileRole.PRIVATE : likely;
     }
 
-    private boolean isUnreached(String path) {
+    private boolean isProbablyUnread(String path) {
         return !inNamedFolders.containsKey(path)
                 && (starter.isNamed() && java.exercise().folder().starterHasAllVisibleTests()
                         || !readsFiles
@@ -153,10 +153,10 @@ final class NonJavaFileRoles {
 
     /** Whether a string is a folder above the file, or such a folder and the start of its name. */
     static boolean leadsInto(String text, String path) {
-        return ("/" + path).contains("/" + startOf(text.replaceFirst("^\\.?/", "")));
+        return ("/" + path).contains("/" + pathPrefixOf(text.replaceFirst("^\\.?/", "")));
     }
 
-    private static String startOf(String text) {
+    private static String pathPrefixOf(String text) {
         return text.contains("/") ? text.replaceFirst("(?<=.)%.*", "") : text + "/";
     }
 
@@ -188,7 +188,7 @@ final class NonJavaFileRoles {
     private void addNamedIn(ExerciseSource source, FileRole role) {
         boolean readsResources = READS_RESOURCES.matcher(source.text()).find();
         for (String text : source.strings().toList()) {
-            FileRole ofFile = switch (role) {
+            FileRole roleOfData = switch (role) {
                 case LEARNER -> FileRole.GIVEN;
                 case TESTS -> java.hidden().showsText(text) ? FileRole.TESTS : FileRole.PRIVATE;
                 default -> role;
@@ -196,12 +196,12 @@ final class NonJavaFileRoles {
             String ending = "/" + text.replaceFirst("^\\.?/", "");
             for (String path : files.keySet()) {
                 if (names(text, path)) {
-                    roles.merge(path, ofFile, NonJavaFileRoles::morePublic);
+                    roles.merge(path, roleOfData, NonJavaFileRoles::morePublic);
                     if (readsResources && !RESOURCE.matcher(path).matches()) {
                         resources.add(classPathRoot(path, ending, source));
                     }
                 } else if (readsFiles && leadsTo(ending.substring(1), path)) {
-                    inNamedFolders.merge(path, ofFile, NonJavaFileRoles::morePublic);
+                    inNamedFolders.merge(path, roleOfData, NonJavaFileRoles::morePublic);
                 }
             }
         }
@@ -212,7 +212,7 @@ final class NonJavaFileRoles {
     }
 
     private boolean leadsTo(String text, String path) {
-        String start = startOf(text);
+        String start = pathPrefixOf(text);
         return path.contains("resources/" + start)
                 || path.startsWith(workingDirectory + start)
                         && !ExerciseFolder.SOLUTION.matcher(start).find();
@@ -242,7 +242,7 @@ final class NonJavaFileRoles {
             if (resource.matches()) {
                 resources.add(resource.group(1));
                 roles.putIfAbsent(
-                        path, unlessInDoubt(path, path.contains("main/resources/") ? FileRole.GIVEN : ofTests));
+                        path, privateIfInDoubt(path, path.contains("main/resources/") ? FileRole.GIVEN : ofTests));
             } else if (java.exercise().used().stream()
                     .anyMatch(one -> path.equals(one.sourceRoot() + JUNIT_SETTINGS))) {
                 resources.add(asYamlPath(FilenameUtils.getPath(path)));

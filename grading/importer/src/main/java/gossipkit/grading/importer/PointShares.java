@@ -27,15 +27,12 @@ final class PointShares {
     private final Map<String, Integer> rows;
 
     /** The points in the annotations of the checks, by id. Empty if none has any. */
-    private final Map<String, BigDecimal> stated;
+    private final Map<String, BigDecimal> annotatedPoints;
 
-    /**
-     * @param checks the checks that earn points
-     * @param rows how many cases each check has, by id
-     */
+    /** Takes the checks that earn points, and the number of rows of each by its id. */
     PointShares(LabYamlEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
         Map<String, BigDecimal> read = annotations.weights(check -> rows.get(check.id()));
-        this.stated = read.values().stream().anyMatch(points -> points.signum() > 0) ? read : Map.of();
+        this.annotatedPoints = read.values().stream().anyMatch(points -> points.signum() > 0) ? read : Map.of();
         this.rows = rows;
         this.items = card.in("exercise").in("items");
         this.checks = checks;
@@ -55,7 +52,7 @@ final class PointShares {
             task.addTo(items, share);
             for (CheckInfo check : task.among(checks)) {
                 items.in(task.id()).in("weights").put(nameOf(check), weightOf(check));
-                if (!stated.isEmpty() && rows.get(check.id()) > 1) {
+                if (!annotatedPoints.isEmpty() && rows.get(check.id()) > 1) {
                     items.in(task.id()).in("byRow").put(nameOf(check), rows.get(check.id()));
                 }
             }
@@ -66,21 +63,17 @@ final class PointShares {
         double sum = task.among(checks).stream()
                 .mapToDouble(check -> weightOf(check).doubleValue())
                 .sum();
-        return stated.isEmpty() ? Math.signum(sum) : sum;
+        return annotatedPoints.isEmpty() ? Math.signum(sum) : sum;
     }
 
     /** Returns a whole weight as a BigInteger, since YAML would tag a BigDecimal as a float. */
     private Number weightOf(CheckInfo check) {
-        BigDecimal weight = stated.getOrDefault(check.id(), BigDecimal.ONE);
+        BigDecimal weight = annotatedPoints.getOrDefault(check.id(), BigDecimal.ONE);
         return weight.scale() > 0 ? weight : weight.toBigInteger();
     }
 
-    /**
-     * Updates the tasks in an existing lab.yaml.
-     *
-     * @throws UsageError if a task has no test left
-     */
-    void keep(List<ImportedTask> tasks, Set<String> known) {
+    /** Updates the tasks in an existing lab.yaml. Throws a {@link UsageError} if a task has no test left. */
+    void keep(List<ImportedTask> tasks, Set<String> earlierChecks) {
         for (ImportedTask task : tasks) {
             List<CheckInfo> own = task.among(checks);
             if (own.isEmpty()) {
@@ -94,10 +87,10 @@ final class PointShares {
                     .map(PointShares::nameOf)
                     .toList();
             item.in("weights").retain(names);
-            boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(known::contains);
+            boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(earlierChecks::contains);
             for (CheckInfo check : own) {
-                int asBefore = known.contains(check.id()) ? 1 : 0;
-                item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : asBefore);
+                int defaultWeight = earlierChecks.contains(check.id()) ? 1 : 0;
+                item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : defaultWeight);
             }
             if (item.keys().contains("byRow")) {
                 LabYamlEditor byRow = item.in("byRow");
@@ -109,10 +102,10 @@ final class PointShares {
 
     /** The annotated points of each check for which lab.yaml has a different weight, by the check's id. */
     SortedMap<String, BigDecimal> overruledIn(Lab lab) {
-        SortedMap<String, BigDecimal> others = new TreeMap<>(stated);
+        SortedMap<String, BigDecimal> others = new TreeMap<>(annotatedPoints);
         others.keySet()
-                .removeIf(id -> stated.get(id).signum() == 0
-                        || stated.get(id).compareTo(lab.weights().of(id)) == 0);
+                .removeIf(id -> annotatedPoints.get(id).signum() == 0
+                        || annotatedPoints.get(id).compareTo(lab.weights().of(id)) == 0);
         return others;
     }
 
@@ -126,7 +119,7 @@ final class PointShares {
         return Math.round(ofStarter) < half ? half : half + (int) Math.ceil(ofStarter / 2);
     }
 
-    /** The points that a check is worth. */
+    /** The points that a check is worth: its weighted share of its task's points. */
     static double of(CheckInfo check, CheckCatalogue all) {
         ToDoubleFunction<CheckInfo> weight =
                 one -> all.lab().weights().of(one.id()).doubleValue();

@@ -40,12 +40,12 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
         return roles.get(path) == FileRole.GIVEN || roles.get(path) == FileRole.TESTS;
     }
 
-    private boolean isWhole(String path) {
+    private boolean isHandedOutUncut(String path) {
         return isHandedOut(path)
                 && sourceAt(path).map(java::cutFrom).orElse(List.of()).isEmpty();
     }
 
-    private boolean isAskedFor(String path) {
+    private boolean isPublishedOnRequest(String path) {
         return options.published().anyMatch(name -> ExerciseFolder.liesIn(path, name))
                 || sourceAt(path).filter(java::isPublishedByOption).isPresent();
     }
@@ -68,8 +68,10 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     /** The file to store at that path. For shared code, the starter's copy is used, since comments may differ. */
     Path stored(String path) {
         boolean isTested = java.exercise().isTestsOnly() && roles.get(path) == FileRole.LEARNER;
-        boolean isShared =
-                path.endsWith(".java") && (isHandedOut(path) || isTested) && isSameInStarter(path) && !isAskedFor(path);
+        boolean isShared = path.endsWith(".java")
+                && (isHandedOut(path) || isTested)
+                && isSameInStarter(path)
+                && !isPublishedOnRequest(path);
         return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
     }
 
@@ -77,7 +79,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     List<String> published(EarlierLab earlier) {
         return roles.keySet().stream()
                 .filter(this::isHandedOut)
-                .filter(path -> isAskedFor(path)
+                .filter(path -> isPublishedOnRequest(path)
                         || earlier.hasPublished(path, stored(path))
                         || folder().starterFiles().isNamed() && isSameInStarter(path))
                 .toList();
@@ -113,7 +115,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
             boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
                     || options.hidden().stream().anyMatch(namesIt)
                             && paths.stream().allMatch(this::isSameInStarter);
-            if (!isKeptBack && paths.stream().noneMatch(path -> projectDecides(path, file, target))) {
+            if (!isKeptBack && paths.stream().noneMatch(path -> projectFileWins(path, file, target))) {
                 Optional<ExerciseSource> test =
                         paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
                 files.put(
@@ -127,11 +129,11 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     }
 
     /** Whether the project's file replaces the starter's copy, as when the only copy holds a hidden test. */
-    private boolean projectDecides(String path, Path copy, String target) {
+    private boolean projectFileWins(String path, Path copy, String target) {
         Path file = folder().files().get(path);
-        if (isHandedOut(path) && isAskedFor(path) && !isSameInStarter(path)) {
+        if (isHandedOut(path) && isPublishedOnRequest(path) && !isSameInStarter(path)) {
             return true;
-        } else if (!isWhole(path)) {
+        } else if (!isHandedOutUncut(path)) {
             return file.equals(copy) && (roles.get(path) == FileRole.PRIVATE || roles.get(path) == FileRole.TESTS);
         }
         boolean isSideBySide = StarterFolder.isInVersion(java.mainClass().path());

@@ -135,6 +135,7 @@ final class SourceMutations {
                 .isPresent();
     }
 
+    /** The innermost node of that kind which contains this node, or is this node. */
     static <T> Optional<T> around(TreePath node, Class<T> kind) {
         return StreamSupport.stream(node.spliterator(), false)
                 .filter(kind::isInstance)
@@ -146,11 +147,12 @@ final class SourceMutations {
         return switch (mutator) {
             case "ConditionalsBoundaryMutator" ->
                 new Change("boundary", "a boundary is off by one", node -> operator(node.getLeaf(), BOUNDARIES));
-            case "NegateConditionalsMutator" -> new Change("condition", "a condition is negated", this::negation);
+            case "NegateConditionalsMutator" -> new Change("condition", "a condition is negated", this::negationEdit);
             case "MathMutator", "IncrementsMutator" ->
-                new Change("operator", "an operator is replaced", node -> math(node.getLeaf()));
+                new Change("operator", "an operator is replaced", node -> mathEdit(node.getLeaf()));
             case "InvertNegsMutator" ->
-                new Change("sign", "a minus sign is missing", node -> without(Tree.Kind.UNARY_MINUS, node.getLeaf()));
+                new Change(
+                        "sign", "a minus sign is missing", node -> withoutUnary(Tree.Kind.UNARY_MINUS, node.getLeaf()));
             case "VoidMethodCallMutator" ->
                 new Change("call", "a call is missing", node -> withoutCall(node, description));
             default ->
@@ -163,18 +165,18 @@ final class SourceMutations {
 
     private Optional<Edit> operator(Tree node, Map<String, String> replacements) {
         return node instanceof BinaryTree binary
-                ? between(binary.getLeftOperand(), binary.getRightOperand(), replacements::get)
+                ? replaceOperatorBetween(binary.getLeftOperand(), binary.getRightOperand(), replacements::get)
                 : Optional.empty();
     }
 
-    private Optional<Edit> between(Tree left, Tree right, UnaryOperator<String> replacement) {
+    private Optional<Edit> replaceOperatorBetween(Tree left, Tree right, UnaryOperator<String> replacement) {
         int start = source.end(left);
         String operator = source.code(start, source.start(right));
         return Optional.ofNullable(replacement.apply(operator))
                 .map(other -> new Edit(start, source.start(right), " " + other + " "));
     }
 
-    private Optional<Edit> without(Tree.Kind operator, Tree node) {
+    private Optional<Edit> withoutUnary(Tree.Kind operator, Tree node) {
         return node.getKind() == operator
                         && node instanceof UnaryTree unary
                         && !(unary.getExpression() instanceof LiteralTree)
@@ -182,12 +184,12 @@ final class SourceMutations {
                 : Optional.empty();
     }
 
-    private Optional<Edit> negation(TreePath path) {
+    private Optional<Edit> negationEdit(TreePath path) {
         Tree node = path.getLeaf();
         boolean isSimple = node instanceof ExpressionTree
                 && !(joinsConditions(node) || node instanceof ParenthesizedTree || node instanceof LiteralTree);
         return operator(node, NEGATIONS)
-                .or(() -> without(Tree.Kind.LOGICAL_COMPLEMENT, node))
+                .or(() -> withoutUnary(Tree.Kind.LOGICAL_COMPLEMENT, node))
                 .or(() -> isSimple && isCondition(path)
                         ? Optional.of(source.replacing(node, "!(" + source.textOf(node) + ")"))
                         : Optional.empty());
@@ -210,9 +212,9 @@ final class SourceMutations {
         };
     }
 
-    private Optional<Edit> math(Tree node) {
+    private Optional<Edit> mathEdit(Tree node) {
         if (node instanceof CompoundAssignmentTree assignment) {
-            return between(
+            return replaceOperatorBetween(
                     assignment.getVariable(),
                     assignment.getExpression(),
                     operator -> MATH.get(operator.replace("=", "")) + "=");
@@ -222,7 +224,7 @@ final class SourceMutations {
             return Optional.of(source.replacing(
                     step, node.getKind().name().startsWith("PREFIX") ? other + variable : variable + other));
         }
-        return operator(node, MATH).or(() -> without(Tree.Kind.BITWISE_COMPLEMENT, node));
+        return operator(node, MATH).or(() -> withoutUnary(Tree.Kind.BITWISE_COMPLEMENT, node));
     }
 
     private Optional<Edit> withoutCall(TreePath node, String description) {

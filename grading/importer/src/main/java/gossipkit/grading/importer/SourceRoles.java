@@ -19,11 +19,11 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 
 /**
- * Assigns a {@link FileRole} to each Java file of an imported project, which decides whether learners write it, get it or
+ * Assigns a {@link FileRole} to each Java file of an imported project. It decides whether learners write it, get it or
  * never see it. Options take precedence over the earlier import, and that over guesses from the code.
  */
 final class SourceRoles {
-    private static final Pattern MODEL = Pattern.compile(
+    private static final Pattern SOLUTION_WORD = Pattern.compile(
             "(^|-)(model|oracle|reference|ref|solution|sol|expected|correct|teacher|staff|instructor)(-|$)");
 
     private final CompiledExercise exercise;
@@ -33,7 +33,7 @@ final class SourceRoles {
     private final List<ExerciseSource> named;
     private final Map<ExerciseSource, FileRole> roles = new HashMap<>();
     private final List<ExerciseSource> written;
-    private final HiddenTestHints marks;
+    private final HiddenTestHints hints;
     private final HiddenTests hidden;
 
     /** The names that tests, given types and the starter's declarations use. */
@@ -49,16 +49,16 @@ final class SourceRoles {
         assign(named, FileRole.LEARNER);
         assign(exercise.named(options.given()), FileRole.GIVEN);
         List<ExerciseSource> secret = exercise.named(HiddenTestHints.wholeFiles(options.hidden()));
-        assign(secret.stream().filter(one -> !isOfTests(one)).toList(), FileRole.PRIVATE);
+        assign(secret.stream().filter(one -> !isTestCode(one)).toList(), FileRole.PRIVATE);
         List<ExerciseSource> shown = exercise.named(HiddenTestHints.wholeFiles(options.visible()));
         for (ExerciseSource source : exercise.used()) {
             if (!shown.contains(source) && isPrivateClass(source)) {
                 roles.putIfAbsent(source, FileRole.PRIVATE);
-            } else if (shown.contains(source) || isOfTests(source)) {
+            } else if (shown.contains(source) || isTestCode(source)) {
                 roles.putIfAbsent(source, FileRole.TESTS);
             }
         }
-        followUses();
+        assignRolesToUsedTypes();
         written = new ArrayList<>(with(FileRole.LEARNER));
         if (written.isEmpty()) {
             throw new UsageError("the tests in " + folder.root() + " use no class that "
@@ -71,30 +71,30 @@ final class SourceRoles {
                                     + ". If they write only tests, add --tests-only"));
         }
         folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, FileRole.LEARNER));
-        exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, FileRole.PRIVATE));
+        exercise.used().forEach(leftover -> roles.putIfAbsent(leftover, FileRole.PRIVATE));
         Set<String> privateData = folder.starterFiles().stringsOfPrivateData(exercise.used(), options);
         boolean allNeedPrivateData = with(FileRole.LEARNER, FileRole.GIVEN).stream()
                 .flatMap(ExerciseSource::strings)
                 .anyMatch(privateData::contains);
-        marks = new HiddenTestHints(exercise, written, with(FileRole.TESTS), options, earlier);
+        hints = new HiddenTestHints(exercise, written, with(FileRole.TESTS), options, earlier);
         hidden = new HiddenTests(
                 with(FileRole.TESTS).stream().map(exercise::tree).toList(),
                 Stream.concat(
                                 with(FileRole.PRIVATE).stream().flatMap(one -> one.qualifiedNames().stream()),
                                 privateData.stream())
                         .collect(Collectors.toSet()),
-                symbol -> marks.hides(symbol) || allNeedPrivateData);
+                symbol -> hints.hides(symbol) || allNeedPrivateData);
         with(FileRole.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, FileRole.PRIVATE));
         keepBackWhatOnlyHiddenTestsUse();
         if (exercise.isTestsOnly()) {
-            written.forEach(this::requirePublishable);
+            written.forEach(this::requireFullyPublic);
         } else if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
             leaveToLearnersWhatTheStarterLacks();
         }
     }
 
-    /** Refuses a class to test that learners may not get whole. An update may change it without a new starter. */
-    private void requirePublishable(ExerciseSource tested) {
+    /** With --tests-only, refuses a class that has private parts. Only an update may outdate the starter's copy. */
+    private void requireFullyPublic(ExerciseSource tested) {
         boolean differs = folder.inStarter(tested).isPresent()
                 && !folder.isSameInStarter(tested)
                 && (options.starter().isPresent() || !earlier.hasNamedStarter());
@@ -130,9 +130,9 @@ final class SourceRoles {
                         || isSurelyInStarter(one)
                         || isUsedByVisibleTests(one))
                 .forEach(start::add);
-        List<ExerciseSource> isPublic = folder.reachedFrom(start);
+        List<ExerciseSource> reachableByLearners = folder.reachedFrom(start);
         with(FileRole.GIVEN).stream()
-                .filter(one -> !isPublic.contains(one))
+                .filter(one -> !reachableByLearners.contains(one))
                 .forEach(one -> roles.put(one, FileRole.PRIVATE));
     }
 
@@ -163,11 +163,11 @@ final class SourceRoles {
         }
     }
 
-    private boolean isOfTests(ExerciseSource source) {
+    private boolean isTestCode(ExerciseSource source) {
         return earlier.roleOf(source)
                 .filter(role -> role != FileRole.PRIVATE)
                 .map(role -> role == FileRole.TESTS)
-                .orElseGet(() -> folder.isOfTests(source));
+                .orElseGet(() -> folder.isTestCode(source));
     }
 
     private boolean isPrivateClass(ExerciseSource source) {
@@ -186,35 +186,35 @@ final class SourceRoles {
                 || hasOwnTests(source) && !hasNamesake(source)) {
             return false;
         }
-        if (folder.isOfTests(source) && source.name().matches(".*(Oracle|Solution).*")) {
+        if (folder.isTestCode(source) && source.name().matches(".*(Oracle|Solution).*")) {
             return true;
         }
         return exercise.used().stream()
-                .filter(twin -> !folder.isOfTests(twin) && exercise.hasLogic(twin))
-                .filter(twin -> !folder.reachedFrom(List.of(twin)).contains(source))
-                .filter(twin ->
-                        !Collections.disjoint(methodsOf(twin), methodsOf(source)) || isNamedAfterStub(source, twin))
-                .anyMatch(twin -> isNamedAsModel(source) && !isNamedAsModel(twin)
-                        || isSurelyInStarter(twin)
-                                && methodsOf(twin).containsAll(methodsOf(source))
+                .filter(counterpart -> !folder.isTestCode(counterpart) && exercise.hasLogic(counterpart))
+                .filter(counterpart -> !folder.reachedFrom(List.of(counterpart)).contains(source))
+                .filter(counterpart -> !Collections.disjoint(methodsOf(counterpart), methodsOf(source))
+                        || isNamedAfterStub(source, counterpart))
+                .anyMatch(counterpart -> isNamedLikeSolution(source) && !isNamedLikeSolution(counterpart)
+                        || isSurelyInStarter(counterpart)
+                                && methodsOf(counterpart).containsAll(methodsOf(source))
                                 && Collections.disjoint(source.words(), Set.of("extends", "implements")));
     }
 
     /** Whether the names pair up like {@code ReferenceStack} and a starter's {@code Stack}, whatever their methods. */
-    private boolean isNamedAfterStub(ExerciseSource source, ExerciseSource twin) {
+    private boolean isNamedAfterStub(ExerciseSource source, ExerciseSource counterpart) {
         return folder.inStarter(source).isPresent()
-                && isSurelyInStarter(twin)
-                && isNamedAsModel(source)
-                && source.name().contains(twin.name())
-                && !source.uses(twin);
+                && isSurelyInStarter(counterpart)
+                && isNamedLikeSolution(source)
+                && source.name().contains(counterpart.name())
+                && !source.uses(counterpart);
     }
 
     private boolean isPartOfStartersProgram(ExerciseSource source) {
         return folder.inStarter(source).isPresent()
                 && exercise.used().stream()
                         .anyMatch(user -> user != source
-                                && !folder.isOfTests(user)
-                                && !isNamedAsModel(user)
+                                && !folder.isTestCode(user)
+                                && !isNamedLikeSolution(user)
                                 && folder.usedBy(user).contains(source));
     }
 
@@ -225,9 +225,9 @@ final class SourceRoles {
                 > 1;
     }
 
-    boolean isNamedAsModel(ExerciseSource source) {
+    boolean isNamedLikeSolution(ExerciseSource source) {
         String name = hasNamesake(source) ? source.qualifiedName().replace('.', '_') : source.name();
-        return MODEL.matcher(CheckInfo.kebab(name)).find();
+        return SOLUTION_WORD.matcher(CheckInfo.kebab(name)).find();
     }
 
     private Set<String> methodsOf(ExerciseSource source) {
@@ -241,7 +241,7 @@ final class SourceRoles {
     }
 
     /** Gives a role to each type that code visible to learners uses, directly or not. */
-    private void followUses() {
+    private void assignRolesToUsedTypes() {
         exercise.used().stream()
                 .filter(one -> LogicDetector.isException(exercise.tree(one))
                                 && !exercise.hasLogic(one)
@@ -249,9 +249,9 @@ final class SourceRoles {
                         || folder.inStarter(one).isPresent()
                         || earlier.roleOf(one).equals(Optional.of(FileRole.GIVEN)))
                 .forEach(one -> roles.putIfAbsent(one, defaultRole(one, true)));
-        int known = -1;
-        while (known < roles.size() + needed.size()) {
-            known = roles.size() + needed.size();
+        int previousSize = -1;
+        while (previousSize < roles.size() + needed.size()) {
+            previousSize = roles.size() + needed.size();
             Stream.of(FileRole.TESTS, FileRole.GIVEN, FileRole.LEARNER)
                     .forEach(role -> with(role).forEach(this::addWhatItNeeds));
         }
@@ -293,7 +293,7 @@ final class SourceRoles {
         return named.isEmpty()
                 && (exercise.hasLogic(source) || hasOwnTests(source))
                 && (folder.inStarter(source).isPresent()
-                        || folder.starter().stream().allMatch(folder::isOfTests));
+                        || folder.starter().stream().allMatch(folder::isTestCode));
     }
 
     private boolean hasOwnTests(ExerciseSource source) {
@@ -335,8 +335,8 @@ final class SourceRoles {
                 .toList();
     }
 
-    HiddenTestHints marks() {
-        return marks;
+    HiddenTestHints hints() {
+        return hints;
     }
 
     HiddenTests hidden() {
@@ -355,10 +355,7 @@ final class SourceRoles {
         return written;
     }
 
-    /**
-     * The class by which a submission is found. Preferred, in this order, is a class that is in the starter, has its
-     * own file, and was named first with {@code --class}.
-     */
+    /** The class by which a submission is found. Prefers: in the starter, in its own file, first in {@code --class}. */
     ExerciseSource mainClass() {
         return written.stream()
                 .min(Comparator.comparing(

@@ -126,6 +126,7 @@ final class SourceSkeleton {
         String code = source.code(source.start(type), source.end(type));
         int end = 0;
         for (int depth = 0; depth > 0 || code.charAt(end) != '{'; end++) {
+            // Adds 1 at an opening parenthesis, and subtracts 1 at a closing one.
             depth += Boolean.compare(code.charAt(end) == '(', code.charAt(end) == ')');
         }
         if (code.substring(0, end).contains("sealed ")) {
@@ -210,12 +211,12 @@ final class SourceSkeleton {
                 .map(parameters -> parameters.stream()
                         .map(type ->
                                 "(" + type.toString().replace("...", "[]").replaceAll("java\\.lang\\.(?=[A-Z])", "")
-                                        + ") " + zero(type))
+                                        + ") " + defaultValue(type))
                         .collect(Collectors.joining(", ", keyword + "(", ");\n")))
                 .orElse("");
     }
 
-    private static String zero(TypeMirror type) {
+    private static String defaultValue(TypeMirror type) {
         if (type.getKind() == TypeKind.BOOLEAN) {
             return "false";
         }
@@ -235,7 +236,7 @@ final class SourceSkeleton {
                     + ";";
         }
         return owner.getKind() == Tree.Kind.INTERFACE
-                ? declaration + " = " + zero(symbol.asType()) + ";"
+                ? declaration + " = " + defaultValue(symbol.asType()) + ";"
                 : declaration.replaceFirst("\\bfinal ", "") + ";";
     }
 }

@@ -65,10 +65,11 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
         Path file = exercise.files().get(path);
         return files.containsValue(file)
                 && exercise.files().keySet().stream()
-                        .anyMatch(other -> copyOf(other).map(files::get).equals(Optional.of(file)) && hasOther(other));
+                        .anyMatch(other ->
+                                copyOf(other).map(files::get).equals(Optional.of(file)) && hasDifferentCopy(other));
     }
 
-    boolean hasOther(String path) {
+    boolean hasDifferentCopy(String path) {
         return copyOf(path).isPresent() && !hasSame(path);
     }
 
@@ -85,7 +86,7 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
         }
     }
 
-    /** The string literals that name hidden data files, or data that the starter has changed or only in part. */
+    /** The string literals that name data which is hidden, differs in the starter, or is partly missing there. */
     Set<String> stringsOfPrivateData(List<ExerciseSource> code, ImportOptions options) {
         if (code.stream().noneMatch(NonJavaFileRoles::readsFiles)) {
             return Set.of();
@@ -108,7 +109,7 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
                 strings.stream()
                         .filter(text -> NonJavaFileRoles.leadsInto(text, path))
                         .forEach(found::add);
-            } else if (hasOther(path)) {
+            } else if (hasDifferentCopy(path)) {
                 found.addAll(names);
             }
         }

@@ -28,7 +28,7 @@ record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
                         == Kind.PASSED;
     }
 
-    /** Runs one check. A run that is cut off, or whose process dies, is reported as endless. */
+    /** Runs one check, without shrinking. A run that is cut off, or whose process dies, is reported as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
             CheckAnswer answer = new TestClassRun(check, subject, sandbox, seed, limits).answer(0);

@@ -49,13 +49,13 @@ final class AdmissionOptions {
     }
 
     Optional<MutualTls> tls() {
-        long given = Stream.of(certificate, privateKey, authority)
+        long tlsOptionCount = Stream.of(certificate, privateKey, authority)
                 .filter(Objects::nonNull)
                 .count();
-        if (given == 1 || given == 2) {
+        if (tlsOptionCount == 1 || tlsOptionCount == 2) {
             throw new UsageError("TLS needs all three of " + MutualTls.OPTIONS);
         }
-        return given == 0 ? Optional.empty() : Optional.of(MutualTls.read(certificate, privateKey, authority));
+        return tlsOptionCount == 0 ? Optional.empty() : Optional.of(MutualTls.read(certificate, privateKey, authority));
     }
 
     /** These options as the arguments for another node. */

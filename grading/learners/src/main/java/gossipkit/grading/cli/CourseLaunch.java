@@ -76,7 +76,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 .map(folder -> new CourseLaunch(folder, !folders.isEmpty(), rest));
     }
 
-    /** A process that the kit has started has its course already. A handout carries its own. */
+    /** False in a child process of the kit and in a handout, which have their course, and for commands without one. */
     private static boolean needsCourse(List<String> line) {
         return ActiveCourse.folder().isEmpty()
                 && !line.equals(List.of("--version"))
@@ -84,24 +84,20 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 && !KitFolder.find().isLearners();
     }
 
-    /**
-     * Runs the command, which ends the process.
-     *
-     * @throws UsageError if the course has a mistake
-     */
+    /** Runs the command, which ends the process. Throws a {@link UsageError} if the course has a mistake. */
     void run() {
         if (KitFolder.find().isLearners()) {
             throw new UsageError("this kit was handed out with its course, so it takes no " + OPTION);
         }
-        List<Path> classPath = new ArrayList<>(kitAlone());
+        List<Path> classPath = new ArrayList<>(classPathWithoutCourse());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
         CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
         Path cache = UserCache.folder().resolve("courses");
         // An import adds the lab that the course already names, or repairs one.
-        boolean imports =
+        boolean isImport =
                 command().equals("lab") && Collections.indexOfSubList(arguments, List.of("lab", "import")) >= 0;
         classPath.addAll(
-                imports
+                isImport
                         ? CourseBuild.placeOnly(course, cache)
                         : CourseBuild.jars(
                                 course,
@@ -111,7 +107,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                                 lab -> LegacyImportReader.orCurrent(course, lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        if (!imports) {
+        if (!isImport) {
             System.setProperty(UNCHECKED, "true");
         }
         if (byOption) {
@@ -152,7 +148,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         }
     }
 
-    private static List<Path> kitAlone() {
+    private static List<Path> classPathWithoutCourse() {
         return Stream.of(System.getProperty(CLASS_PATH).split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .filter(entry -> !CourseBuild.isJarOfACourse(entry))

@@ -26,7 +26,7 @@ final class EarlyFailure implements Progress {
     private final CompletableFuture<LikelyFailures> likely;
     private final Predicate<Item> mayBeUnwritten;
     private final int hintSteps;
-    private Optional<String> shown = Optional.empty();
+    private Optional<String> shownCheckId = Optional.empty();
 
     EarlyFailure(
             Terminal terminal,
@@ -43,13 +43,13 @@ final class EarlyFailure implements Progress {
 
     /** Loads a subject for its grade, and tries the likely failures as soon as their classes are compiled. */
     LoadedSubject load(SubjectLoader loader, SubjectSources sources) throws Ungradable {
-        LoadedSubject loaded = loader.loadLast(sources, this::search);
-        loaded.origin().ifPresent(this::search);
+        LoadedSubject loaded = loader.loadLast(sources, this::tryLikelyFailures);
+        loaded.origin().ifPresent(this::tryLikelyFailures);
         return loaded;
     }
 
-    private void search(SubjectOrigin subject) {
-        if (shown.isEmpty()) {
+    private void tryLikelyFailures(SubjectOrigin subject) {
+        if (shownCheckId.isEmpty()) {
             AsItIs.resultOf(likely).first(subject).ifPresent(this::show);
         }
     }
@@ -59,10 +59,10 @@ final class EarlyFailure implements Progress {
         line.ended(done, total);
     }
 
-    /** Skips tasks that may not be begun: not every TODO throws, and such a failure would mislead the learner. */
+    /** Skips tasks that the learner may not have begun. Not every TODO throws, so their failures would mislead. */
     @Override
     public void tested(CheckResult result) {
-        if (shown.isEmpty()
+        if (shownCheckId.isEmpty()
                 && AsItIs.resultOf(likely).isWorthShowing(result)
                 && !mayBeUnwritten.test(result.check().item())) {
             show(result);
@@ -70,7 +70,7 @@ final class EarlyFailure implements Progress {
     }
 
     private void show(CheckResult result) {
-        shown = Optional.of(result.check().id());
+        shownCheckId = Optional.of(result.check().id());
         line.close();
         Paint paint = terminal.fittedPaint();
         CheckReport check = CheckReport.of(result).withoutSeed().withoutDiagram();
@@ -85,7 +85,7 @@ final class EarlyFailure implements Progress {
     void noteIfPassedIn(GradeReport report) {
         line.close();
         report.allChecks()
-                .filter(check -> check.passed() && shown.equals(Optional.of(check.id())))
+                .filter(check -> check.passed() && shownCheckId.equals(Optional.of(check.id())))
                 .forEach(check -> terminal.notice(check.id()
                         + " failed in the extra run above, but passes in the runs that count for this grade"));
     }

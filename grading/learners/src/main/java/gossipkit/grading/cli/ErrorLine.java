@@ -15,15 +15,14 @@ public final class ErrorLine {
 
     private ErrorLine() {}
 
-    /** Prints the message, and returns the exit code. */
     public static int print(Throwable failure, PrintWriter err) {
         err.println("kit: " + text(failure));
         if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
             failure.printStackTrace(err);
         }
         err.flush();
-        boolean misuse = failure instanceof UsageError && !FileErrors.isDiskFull(failure);
-        return (misuse ? ExitStatus.USAGE : ExitStatus.FAULT).code();
+        boolean isUsageError = failure instanceof UsageError && !FileErrors.isDiskFull(failure);
+        return (isUsageError ? ExitStatus.USAGE : ExitStatus.FAULT).code();
     }
 
     /** Prints something that the user should know, although the command goes on. */

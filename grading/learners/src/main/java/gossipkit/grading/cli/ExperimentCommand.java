@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ExperimentCommand extends Subcommand {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
     private static final long SEED = 1;
     private static final int LINE_CHARS_MAX = 300;
 
@@ -71,7 +71,7 @@ final class ExperimentCommand extends Subcommand {
 
     private static Optional<Failure> run(Experiment experiment, LoadedSubject subject, List<String> lines) {
         Binding.bind(subject, SEED);
-        Optional<Failure> failure = new MemberGuard(LIMIT)
+        Optional<Failure> failure = new MemberGuard(TIME_LIMIT)
                 .run(() -> lines.addAll(experiment.program().get()));
         if (failure.isEmpty()) {
             subject.endRun();

@@ -136,7 +136,7 @@ final class GradeCommand extends Subcommand {
             folder.ifPresent(files -> terminal.print("written: " + out.resolve("report.html") + "\n"));
         }
         if (argument.isEmpty() && !labOption.isGiven() && item.isEmpty() && !json) {
-            terminal.print(labs.begunInstead(lab));
+            terminal.print(labs.hintOnBegunLabs(lab));
         }
         return ExitStatus.of(report);
     }
@@ -146,12 +146,13 @@ final class GradeCommand extends Subcommand {
         if (labOption.isGiven()) {
             return labs.forLab(labOption.one(), named);
         }
-        return named.orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
+        return named.orElseGet(() -> itemId == null ? labs.defaultSubject() : labs.forItem(itemId));
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
         Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
-        ReportFiles.ofUpload(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
+        ReportFiles.ofUpload(report, subject.localArgument(), hintSteps, omissions)
+                .forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
             List<String> sources = report.files().stream()
@@ -163,7 +164,7 @@ final class GradeCommand extends Subcommand {
     }
 
     private static Item item(Lab lab, String id) {
-        LabChoice.requireSet(lab, id);
+        LabChoice.requireNotDropped(lab, id);
         Optional<Item> numbered =
                 lab.items().stream().filter(item -> item.task().equals(id)).findFirst();
         return lab.item(id).or(() -> numbered).orElseThrow(() -> {

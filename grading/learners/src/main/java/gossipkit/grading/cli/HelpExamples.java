@@ -70,11 +70,11 @@ final class HelpExamples {
         }
         return help.createHeading(lines.size() == 1 ? "%nExample:%n" : "%nExamples:%n")
                 + lines.stream()
-                        .map(line -> "  " + asTyped(line) + System.lineSeparator())
+                        .map(line -> "  " + withPlaceholdersFilled(line) + System.lineSeparator())
                         .collect(Collectors.joining());
     }
 
-    private static String asTyped(String example) {
+    private static String withPlaceholdersFilled(String example) {
         Lab lab = Labs.flagship();
         String line = example.replace("{lab}", lab.id())
                 .replace("{task}", lab.items().get(0).id());

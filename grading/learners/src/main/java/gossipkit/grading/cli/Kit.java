@@ -189,7 +189,7 @@ public final class Kit implements Runnable {
         try {
             CourseLaunch.of(List.of(arguments), System.getenv(CourseLaunch.VARIABLE))
                     .ifPresent(CourseLaunch::run);
-            LauncherScript.follow();
+            LauncherScript.haltWithScript();
             status = commandLineFor(arguments).setOut(out.writer()).setErr(err).execute(arguments);
         } catch (RuntimeException | Error e) {
             // The JVM would end with status 1, which means "not passed".

@@ -31,7 +31,7 @@ final class KitHelp implements IHelpSectionRenderer {
     }
 
     static void addTo(CommandLine kit, KitFolder folder) {
-        kit.setResourceBundle(words(folder));
+        kit.setResourceBundle(helpTexts(folder));
         Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(kit.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, OptionGroups::synopsis);
         sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> help.description() + HelpExamples.render(help));
@@ -49,7 +49,7 @@ final class KitHelp implements IHelpSectionRenderer {
     }
 
     /** Texts that the help refers to. {@code ${bundle:subjects}} lists the subjects that only instructors have. */
-    private static ResourceBundle words(KitFolder folder) {
+    private static ResourceBundle helpTexts(KitFolder folder) {
         return new ListResourceBundle() {
             @Override
             protected Object[][] getContents() {

@@ -40,7 +40,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     /** @throws UsageError if the course has dropped the task */
-    static void requireSet(Lab lab, String itemId) {
+    static void requireNotDropped(Lab lab, String itemId) {
         if (lab.terms().drops(itemId)) {
             throw new UsageError("this course does not grade "
                     + (itemId.equals(Item.GUARANTEES.id()) ? "the guarantees" : "the task " + itemId) + " of the lab "
@@ -49,13 +49,13 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     /** The learner's code of the default lab. */
-    Subject usual() {
-        return ownClass(Labs.flagship());
+    Subject defaultSubject() {
+        return learnersCode(Labs.flagship());
     }
 
     /** @throws UsageError if the named subject has no code of that lab, but of another */
     Subject forLab(Lab lab, Optional<Subject> named) {
-        Subject subject = named.map(one -> inLab(one, lab)).orElseGet(() -> ownClass(lab));
+        Subject subject = named.map(one -> inLab(one, lab)).orElseGet(() -> learnersCode(lab));
         if (!subject.lab().equals(lab)) {
             throw new UsageError("\"" + subject.argument() + "\" has code of the lab " + subject.lab()
                     + ", but none of the lab " + lab + ": leave out --lab, or name other code");
@@ -78,11 +78,11 @@ record LabChoice(Equipment equipment, PrintWriter err) {
             return named;
         }
         List<Lab> labs = prefer(withCheck(checkId), lab -> token.isEmpty() || fits(token.get(), lab));
-        Predicate<Token> isRun = failed -> token.isEmpty() || token.get().equals(failed);
+        Predicate<Token> isWantedRun = failed -> token.isEmpty() || token.get().equals(failed);
         Optional<Lab> graded = lastGraded(
                 labs,
                 grade -> grade.isAt(named)
-                        && grade.failure(checkId).filter(isRun).isPresent());
+                        && grade.failure(checkId).filter(isWantedRun).isPresent());
         for (Lab lab : graded.map(List::of).orElseGet(() -> prefer(labs, named.lab()::equals))) {
             Subject part = inLab(named, lab);
             if (part.lab().equals(lab)) {
@@ -114,7 +114,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     /** If the graded lab is untouched, a hint with the grade command for each lab that the learner has begun. */
-    String begunInstead(Lab graded) {
+    String hintOnBegunLabs(Lab graded) {
         StarterChanges starters = new StarterChanges(equipment.kit());
         if (starters.isBegun(graded)) {
             return "";
@@ -154,14 +154,14 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                 .findFirst();
     }
 
-    private Subject choose(Optional<Lab> known, List<Lab> labs, String what) {
-        return known.map(this::ownClass).orElseGet(() -> choose(labs, what));
+    private Subject choose(Optional<Lab> preferred, List<Lab> labs, String what) {
+        return preferred.map(this::learnersCode).orElseGet(() -> choose(labs, what));
     }
 
     /** A begun lab comes first, then the default lab, then the lab that was graded last. */
     private Subject choose(List<Lab> labs, String what) {
         if (labs.isEmpty()) {
-            return usual();
+            return defaultSubject();
         }
         List<Lab> begun = prefer(labs, new StarterChanges(equipment.kit())::isBegun);
         List<Lab> best = prefer(begun, Labs.flagship()::equals);
@@ -171,7 +171,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                     + " each have a " + what + ". Using " + lab + "; for another lab, add its name to the command");
             err.flush();
         }
-        return ownClass(lab);
+        return learnersCode(lab);
     }
 
     /** The labs that pass the test, or all if none does. */
@@ -180,7 +180,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         return passing.isEmpty() ? labs : passing;
     }
 
-    private Subject ownClass(Lab lab) {
+    private Subject learnersCode(Lab lab) {
         return equipment.subjects().parse(Subject.Starter.argumentFor(lab));
     }
 }

@@ -25,11 +25,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Stores the failing runs of the latest grades, so that {@code kit replay} needs no token.
- *
- * @param file has one line per grade, newest first
- */
+/** Stores the failing runs of recent grades, a line per grade, so that {@code kit replay} needs no token. */
 public record LastGrades(Path file) {
 
     private static final int GRADES_MAX = 30;
@@ -126,6 +122,7 @@ public record LastGrades(Path file) {
                 tokensOf(failed.stream().filter(CheckReport::isUnwritten))));
     }
 
+    /** Puts the grade first, and drops older grades that it fully replaces. False if the file cannot be written. */
     private boolean store(Grade grade) {
         List<Grade> before = all();
         Stream<Grade> older = before.stream()
@@ -186,13 +183,13 @@ public record LastGrades(Path file) {
                         "\t",
                         URLEncoder.encode(grade.subject(), StandardCharsets.UTF_8),
                         grade.lab().id(),
-                        words(grade.items()),
-                        words(grade.mistakes()),
-                        words(grade.unwritten()))
+                        spaceSeparated(grade.items()),
+                        spaceSeparated(grade.mistakes()),
+                        spaceSeparated(grade.unwritten()))
                 + "\n";
     }
 
-    private static String words(List<?> values) {
+    private static String spaceSeparated(List<?> values) {
         return values.stream().map(Object::toString).collect(Collectors.joining(" "));
     }
 

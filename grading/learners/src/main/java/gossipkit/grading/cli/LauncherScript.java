@@ -27,13 +27,13 @@ final class LauncherScript {
      * Ends this process when the script is gone, because a script cannot pass on {@code kill -9}. Does nothing on
      * Windows, where an orphan gets no new parent.
      */
-    static void follow() {
+    static void haltWithScript() {
         Optional<Long> script = STATUS_OFFSET == 0 || OperatingSystem.WINDOWS.isCurrent() ? Optional.empty() : parent();
         script.ifPresent(pid -> new DaemonThread("launcher-watch", () -> haltAfter(pid)).start());
     }
 
     private static void haltAfter(long script) {
-        // A parent that cannot be looked up just now, for lack of file descriptors say, is not known to be gone.
+        // A failed lookup, as when file descriptors run out, does not mean that the script is gone.
         while (parent().orElse(script) == script) {
             LockSupport.parkNanos(POLLING.toNanos());
         }

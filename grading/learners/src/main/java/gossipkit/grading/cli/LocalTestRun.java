@@ -50,7 +50,7 @@ record LocalTestRun(Lab lab, TestResults results) {
                             + PathOrder.nameIn(equipment.kit().rootOf(lab), folder));
         }
         SubjectSources tests = OwnTests.local(equipment.kit(), lab);
-        TestBench bench = lab.isTestsOnly() ? publicMutants(lab).bench(lab) : bench(equipment.subjects(), lab);
+        TestBench bench = lab.isTestsOnly() ? publicMutants(lab).bench(lab) : benchOfOwnCode(equipment.subjects(), lab);
         try (IsolatedTests isolated = IsolatedTests.start()) {
             return new LocalTestRun(lab, TestRunner.run(tests, () -> bench, seed, isolated, progress));
         }
@@ -63,14 +63,14 @@ record LocalTestRun(Lab lab, TestResults results) {
                         + KitCommand.of("grade-tests", "PATH", "--lab", lab)));
     }
 
-    private static TestBench bench(Subjects subjects, Lab lab) throws Ungradable {
+    private static TestBench benchOfOwnCode(Subjects subjects, Lab lab) throws Ungradable {
         try {
             SubjectSources own = subjects.starter(lab).sources().base().named("your class");
             CompiledSubject compiled = subjects.compile(own);
             // Loading reports a class that lacks the lab's constructor or interface.
             subjects.load(compiled).close();
-            Implementation mine = new Implementation(compiled);
-            return new TestBench(own, List.of(mine), mine, List.of());
+            Implementation ownCode = new Implementation(compiled);
+            return new TestBench(own, List.of(ownCode), ownCode, List.of());
         } catch (Ungradable why) {
             throw new Ungradable(why.verdict(), why.subject(), "your class cannot be used: " + why.reason());
         }

@@ -38,13 +38,13 @@ final class MachineCheckup {
         rows.add("Gossip Kit " + KitVersion.text() + ", " + kind + " in " + kit.root());
         rows.add("");
         checkJava();
-        // Learners grade only their own code.
-        row("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
+        // Learners grade only their own code, so they need no sandbox.
+        addRow("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
         if (!DockerContainer.isInside()) {
             checkPrograms(kit, checkout);
         }
         boolean writable = kit.canWriteCache();
-        row("cache", writable, false, kit.cache() + (writable ? "" : " cannot be written"));
+        addRow("cache", writable, false, kit.cache() + (writable ? "" : " cannot be written"));
         if (!writable && kit.isInstalled()) {
             advice.add("For a cache: set XDG_CACHE_HOME to a folder of your own");
         }
@@ -89,7 +89,7 @@ final class MachineCheckup {
         boolean usable = compiler && release.isAvailable();
         String ofCourse = release == JavaRelease.DEFAULT ? "" : "; the course uses Java " + release.number();
         String jdk = Runtime.version() + " in " + ThisJava.home();
-        row("JDK", usable, true, jdk + (compiler ? ofCourse : " has no compiler"));
+        addRow("JDK", usable, true, jdk + (compiler ? ofCourse : " has no compiler"));
         if (!usable) {
             advice.add("For a compiler: install a JDK, " + release.number() + " or newer, and set JAVA_HOME to it");
         }
@@ -101,19 +101,19 @@ final class MachineCheckup {
                 : "none works here, so a submission could read your files";
     }
 
-    private void checkProgram(String program, String inPackage, boolean needed, String purpose) {
+    private void checkProgram(String program, String systemPackage, boolean needed, String purpose) {
         Optional<Path> found = path.find(program);
-        row(
+        addRow(
                 program,
                 found.isPresent(),
                 needed,
                 purpose + found.map(file -> " (" + file + ")").orElse(""));
         if (found.isEmpty()) {
-            missingPackages.add(inPackage);
+            missingPackages.add(systemPackage);
         }
     }
 
-    private void row(String name, boolean present, boolean needed, String text) {
+    private void addRow(String name, boolean present, boolean needed, String text) {
         String state = present ? "ok" : needed ? "MISSING" : "missing, optional";
         rows.add("  %-8s %-17s %s".formatted(name, state, text));
         ready &= present || !needed;

@@ -29,21 +29,22 @@ final class OptionGroups {
 
     /** Shows each option once. Options without a group come after the groups. */
     static String render(Help help) {
-        List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
-        rest.removeIf(OptionSpec::hidden);
+        List<OptionSpec> ungrouped = new ArrayList<>(help.commandSpec().options());
+        ungrouped.removeIf(OptionSpec::hidden);
         StringBuilder text = new StringBuilder();
         for (Group group : groupsOf(help)) {
             List<OptionSpec> options = Stream.of(group.names().split(" "))
                     .map(help.commandSpec()::findOption)
-                    .filter(rest::contains)
+                    .filter(ungrouped::contains)
                     .toList();
-            rest.removeAll(options);
+            ungrouped.removeAll(options);
             text.append(section(help, group.heading(), options));
         }
-        List<OptionSpec> common = rest.stream().filter(OptionSpec::inherited).toList();
-        rest.removeAll(common);
+        List<OptionSpec> common =
+                ungrouped.stream().filter(OptionSpec::inherited).toList();
+        ungrouped.removeAll(common);
         return text
-                + section(help, text.isEmpty() ? "Options" : "More options", rest)
+                + section(help, text.isEmpty() ? "Options" : "More options", ungrouped)
                 + section(help, "Options of every command", common);
     }
 

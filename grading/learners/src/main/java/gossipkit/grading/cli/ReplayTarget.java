@@ -31,7 +31,6 @@ record ReplayTarget(
 
     /**
      * @param run {@code last}, the name of a check, or a token
-     * @param named the subject, if the user named one
      * @param ownSeed whether the user chose a seed, and so does not ask for the run of the last grade
      * @throws UsageError if there is no such run
      */
@@ -44,17 +43,17 @@ record ReplayTarget(
         String checkId = given.map(Token::checkId).orElse(run);
         Subject subject = named.map(one -> labs.forRun(one, checkId, given))
                 .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
-        requireItem(subject.lab(), checkId, run);
-        Optional<LegacyReplay> earlier = LegacyReplay.of(run, equipment.checks().apply(subject.lab()));
-        if (earlier.isPresent()) {
-            ErrorLine.notice(earlier.get().notice(), labs.err());
-            ReplayTarget now = of(labs, earlier.get().run(), Optional.of(subject), ownSeed || given.isPresent());
+        requireCheckInLab(subject.lab(), checkId, run);
+        Optional<LegacyReplay> legacy = LegacyReplay.of(run, equipment.checks().apply(subject.lab()));
+        if (legacy.isPresent()) {
+            ErrorLine.notice(legacy.get().notice(), labs.err());
+            ReplayTarget translated = of(labs, legacy.get().run(), Optional.of(subject), ownSeed || given.isPresent());
             return new ReplayTarget(
                     subject,
-                    now.tokens(),
-                    now.check(),
-                    now.remembered(),
-                    earlier.get().seed());
+                    translated.tokens(),
+                    translated.check(),
+                    translated.remembered(),
+                    legacy.get().seed());
         }
         if (given.isPresent()) {
             return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);
@@ -76,8 +75,8 @@ record ReplayTarget(
                                 + ": name a check as a report shows it, a token, or last");
     }
 
-    private static void requireItem(Lab lab, String checkId, String run) {
-        LabChoice.requireSet(lab, LabChoice.itemOf(checkId));
+    private static void requireCheckInLab(Lab lab, String checkId, String run) {
+        LabChoice.requireNotDropped(lab, LabChoice.itemOf(checkId));
         if (lab.terms().dropsCheck(checkId)) {
             throw Replay.droppedCheck(checkId);
         }
@@ -88,7 +87,7 @@ record ReplayTarget(
         }
     }
 
-    /** A subject that has no grade of its own gets the runs of the last grade in its lab. */
+    /** Resolves {@code last}. A subject without a stored grade gets the runs of the newest grade in its lab. */
     private static ReplayTarget last(Equipment equipment, Optional<Subject> named) {
         List<LastGrades.Grade> grades = LastGrades.of(equipment.kit()).all().stream()
                 .filter(grade -> named.isEmpty() || named.get().lab().equals(grade.lab()))

@@ -25,11 +25,11 @@ final class ScenarioOptions {
 
     /** The scenario settings that the user gave with these options. */
     static List<Said> said(CommandSpec spec) {
-        List<Said> said = new ArrayList<>();
+        List<Said> settings = new ArrayList<>();
         for (Key key : Key.all()) {
             String name = "--" + key.word();
-            spec.findOption(name).originalStringValues().forEach(value -> said.add(new Said(key, value, name)));
+            spec.findOption(name).originalStringValues().forEach(value -> settings.add(new Said(key, value, name)));
         }
-        return said;
+        return settings;
     }
 }

@@ -56,12 +56,10 @@ final class SimulateModes {
         this.seeds = seeds;
     }
 
-    /**
-     * @param other another lab whose members run in the same processes
-     * @param html the file for an animation of the run
-     */
-    ExitStatus runOnce(Scenario scenario, Optional<Lab> other, Optional<Path> html, boolean csv) throws Ungradable {
-        ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario, html));
+    /** The members of the {@code stacked} lab run in the same processes, and {@code html} gets an animation. */
+    ExitStatus runOnce(Scenario scenario, Optional<Lab> stacked, Optional<Path> html, boolean csv) throws Ungradable {
+        ClusterRun run =
+                subject.with(subject.starter(Labs.flagship()), stacked, members -> run(members, scenario, html));
         terminal.print(
                 json
                         ? SimulationJson.of(run, LegacyStrategy.jsonSettings(scenario))
@@ -84,12 +82,12 @@ final class SimulateModes {
         return run;
     }
 
-    /** @param other another lab whose members run in the same processes */
-    ExitStatus compare(Comparison comparison, Optional<Lab> other) throws Ungradable {
+    /** @param stacked another lab whose members run in the same processes */
+    ExitStatus compare(Comparison comparison, Optional<Lab> stacked) throws Ungradable {
         int count = seeds.orElse(COMPARED_SEEDS);
-        List<ComparedRow> rows = measured(
+        List<ComparedRow> rows = measureWithProgress(
                 subject.starter(Labs.flagship()),
-                other,
+                stacked,
                 (members, done) -> comparison.rows(members, count, done),
                 comparison.runs(count));
         ObjectNode document = newDocument().put("key", comparison.key()).putPOJO("rows", rows);
@@ -97,10 +95,9 @@ final class SimulateModes {
         return ExitStatus.OK;
     }
 
-    /** @param said the settings for all strategies */
-    ExitStatus compareStrategies(List<Said> said) throws Ungradable {
-        StrategyComparison comparison = new StrategyComparison(said, seeds.orElse(COMPARED_SEEDS));
-        terminal.print(measured(
+    ExitStatus compareStrategies(List<Said> userSettings) throws Ungradable {
+        StrategyComparison comparison = new StrategyComparison(userSettings, seeds.orElse(COMPARED_SEEDS));
+        terminal.print(measureWithProgress(
                 subject.starter(LegacyStrategy.SWIM.lab()),
                 Optional.of(LegacyStrategy.PUSH.lab()),
                 (members, done) -> comparison.run(members, json, done),
@@ -127,7 +124,7 @@ final class SimulateModes {
             subject.equipment().kit().requireCheckout("simulate --write");
         }
         int count = seeds.orElse(Claims.USUAL_SEEDS);
-        List<ClaimResult> results = measured(
+        List<ClaimResult> results = measureWithProgress(
                 subject.reference(labs.get(0)),
                 labs.stream().skip(1).findFirst(),
                 (members, done) -> Claims.measure(members, count, done),
@@ -146,10 +143,13 @@ final class SimulateModes {
     }
 
     /** @param measurement runs the subject's members, and tells how many of the total runs are done */
-    private <T> T measured(
-            Subject usual, Optional<Lab> other, BiFunction<List<LoadedSubject>, IntConsumer, T> measurement, int total)
+    private <T> T measureWithProgress(
+            Subject fallback,
+            Optional<Lab> stacked,
+            BiFunction<List<LoadedSubject>, IntConsumer, T> measurement,
+            int total)
             throws Ungradable {
-        return subject.with(usual, other, members -> {
+        return subject.with(fallback, stacked, members -> {
             try (ProgressLine progress = terminal.progress("runs")) {
                 return measurement.apply(members, done -> progress.ended(done, total));
             }

@@ -61,12 +61,7 @@ final class StandardOutput extends OutputStream {
         }
     }
 
-    /**
-     * Writes what is still buffered.
-     *
-     * @param status the command's exit code
-     * @return that exit code, or the code of a fault if some output was lost
-     */
+    /** Flushes the output. Returns the command's exit code, or the code of a fault if some output was lost. */
     int finish(int status, PrintWriter err) {
         writer.flush();
         if (failure == null || READER_LEFT.matcher(FileErrors.reason(failure)).find()) {

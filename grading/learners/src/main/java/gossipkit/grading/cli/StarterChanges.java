@@ -25,17 +25,13 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Tells which labs the learner has begun, by comparing the sources with the starters. It compiles nothing.
- *
- * @param kit the learner's repository
- */
+/** Tells which labs the learner has begun, by comparing the sources with the starters. It compiles nothing. */
 public record StarterChanges(KitFolder kit) {
 
     /** Where a handout keeps the {@link #checksums} of its starters. */
     public static final String FILE = "grading/starters.properties";
 
-    private static final String FIRST_STUB = code(List.of("Exception(\"" + StarterTodo.markOf("1") + ":"));
+    private static final String FIRST_STUB = compact(List.of("Exception(\"" + StarterTodo.markOf("1") + ":"));
 
     /**
      * The content of {@link #FILE} for the sources as they are now.
@@ -63,7 +59,7 @@ public record StarterChanges(KitFolder kit) {
             List<String> sources = sources(lab);
             return handedOut(lab)
                     .map(starter -> !starter.equals(checksum(sources)))
-                    .orElseGet(() -> !code(sources).contains(FIRST_STUB));
+                    .orElseGet(() -> !compact(sources).contains(FIRST_STUB));
         } catch (IOException unreadable) {
             // Grading that lab names the cause.
             return false;
@@ -94,7 +90,7 @@ public record StarterChanges(KitFolder kit) {
     }
 
     /** Joins the sources without white space, which git and editors change on their own. */
-    private static String code(List<String> sources) {
+    private static String compact(List<String> sources) {
         return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
     }
 
@@ -122,14 +118,14 @@ public record StarterChanges(KitFolder kit) {
         List<String> withoutComments = sources.stream()
                 .map(text -> String.join("", JavaLexer.tokens(text)))
                 .toList();
-        return new Sha256().add(code(withoutComments)).hex();
+        return new Sha256().add(compact(withoutComments)).hex();
     }
 
     /** The checksum in handouts up to release 1.4.0. Outside projects, it took each byte of UTF-8 for a character. */
     private String checksumWithComments(Lab lab, List<String> sources) {
         byte[] bytes = String.join("", sources).replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
         return new Sha256()
-                .add(kit.project(lab).isPresent() ? code(sources) : new String(bytes, StandardCharsets.ISO_8859_1))
+                .add(kit.project(lab).isPresent() ? compact(sources) : new String(bytes, StandardCharsets.ISO_8859_1))
                 .hex();
     }
 }

@@ -27,11 +27,7 @@ public abstract class Subcommand implements Callable<Integer> {
         return this;
     }
 
-    /**
-     * Does the work of the command.
-     *
-     * @throws Ungradable if it needs a subject that cannot be loaded; the user is told why
-     */
+    /** @throws Ungradable if the command needs a subject that cannot be loaded; the user is told why */
     protected abstract ExitStatus execute() throws Ungradable, IOException, InterruptedException;
 
     @Override

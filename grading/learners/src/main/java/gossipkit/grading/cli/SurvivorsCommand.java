@@ -50,7 +50,7 @@ final class SurvivorsCommand extends Subcommand {
                 .allMatch(
                         lab -> lab.isTestsOnly() || equipment.kit().project(lab).isPresent());
         if (lacksPit && testsOnly.size() == 1) {
-            return showGraded(testsOnly.get(0));
+            return showForTestsOnlyLab(testsOnly.get(0));
         } else if (lacksPit && !testsOnly.isEmpty()) {
             throw new UsageError(
                     "name one of the labs " + testsOnly + ", as in " + KitCommand.of("survivors", testsOnly.get(0)));
@@ -72,11 +72,11 @@ final class SurvivorsCommand extends Subcommand {
         }
         tested.forEach(lab -> requireCurrent(lab, results));
         show(tested, results);
-        tested.forEach(this::warn);
+        tested.forEach(this::warnOfUngradedTests);
         return ExitStatus.OK;
     }
 
-    private ExitStatus showGraded(Lab lab) {
+    private ExitStatus showForTestsOnlyLab(Lab lab) {
         List<String> all = LocalTestRun.publicMutants(lab).mutants().stream()
                 .map(PublicMutants.Mutant::change)
                 .toList();
@@ -108,7 +108,7 @@ final class SurvivorsCommand extends Subcommand {
     }
 
     /** PIT runs tests that would not be graded, so its results may promise too much. */
-    private void warn(Lab lab) {
+    private void warnOfUngradedTests(Lab lab) {
         if (Files.isDirectory(equipment.kit().ownTests(lab))) {
             String warnings;
             try (ProgressLine progress = terminal.progress("tests")) {

@@ -27,12 +27,8 @@ final class CompileErrors {
 
     private CompileErrors() {}
 
-    /**
-     * One line for each error in the sources of that folder.
-     *
-     * @param names how a file is named in a line
-     */
-    static List<String> in(Path folder, Function<Path, String> names) throws IOException {
+    /** One line for each error in the sources of the folder. */
+    static List<String> in(Path folder, Function<Path, String> displayName) throws IOException {
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         if (javac == null) {
             throw new UsageError("this Java has no compiler: install a JDK, 17 or newer");
@@ -59,7 +55,7 @@ final class CompileErrors {
                 // The file may have any encoding. Maven and the grader each have their own rules for that.
                 .filter(one -> !one.getCode().equals("compiler.err.illegal.char")
                         && !one.getCode().equals("compiler.err.unmappable.char"))
-                .map(one -> names.apply(Path.of(one.getSource().toUri())) + ", line " + one.getLineNumber() + ": "
+                .map(one -> displayName.apply(Path.of(one.getSource().toUri())) + ", line " + one.getLineNumber() + ": "
                         + one.getMessage(Locale.ROOT).replaceAll("\\s*\\R\\s*", "; "))
                 .toList();
     }

@@ -88,10 +88,11 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
     private Stream<String> onlyIn(String text, String other, String sign) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         other.lines().forEach(lines::remove);
-        return lines.stream().map(line -> sign + Harmless.line(readable(line).strip(), LINE_CHARS_MAX));
+        return lines.stream()
+                .map(line -> sign + Harmless.line(decodedForDisplay(line).strip(), LINE_CHARS_MAX));
     }
 
-    private String readable(String line) {
+    private String decodedForDisplay(String line) {
         return charset.equals(StandardCharsets.ISO_8859_1)
                 ? new String(line.getBytes(charset), StandardCharsets.UTF_8)
                 : line;

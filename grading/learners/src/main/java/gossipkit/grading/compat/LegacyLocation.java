@@ -27,7 +27,7 @@ public enum LegacyLocation {
     QUIZ_ANSWERS("exercise", "quiz\\.txt", "swim"),
     SCENARIOS("exercise/scenarios", ".+", "../swim/scenarios");
 
-    private static final int DEPTH = 2;
+    private static final int VARIANT_DEPTH = 2;
 
     private final String folder;
     private final Pattern paths;
@@ -91,7 +91,7 @@ public enum LegacyLocation {
         if (!Files.isDirectory(old)) {
             return Optional.empty();
         }
-        try (Stream<Path> files = Files.walk(old, this == VARIANTS ? DEPTH : 1)) {
+        try (Stream<Path> files = Files.walk(old, this == VARIANTS ? VARIANT_DEPTH : 1)) {
             return files.filter(file -> file.toString().matches(".*(?<!package-info)\\.(java|diff|txt)"))
                     .filter(file -> moved(file).isPresent())
                     .sorted()

@@ -18,7 +18,6 @@ import java.util.Optional;
 public record LegacyReplay(String run, Optional<Long> seed, String notice) {
 
     /**
-     * @param run a token or the name of a check
      * @return empty if it needs no translation
      * @throws UsageError if its check was withdrawn without a successor
      */
@@ -32,7 +31,7 @@ public record LegacyReplay(String run, Optional<Long> seed, String notice) {
         Optional<CheckInfo> current = checks.check(id);
         if (current.isPresent()) {
             return token.filter(old -> !fits(old, current.get()))
-                    .map(old -> search(id, token, "the check " + id + " has changed since this token was made"));
+                    .map(old -> runCheckAnew(id, token, "the check " + id + " has changed since this token was made"));
         }
         return withdrawn.stream()
                 .filter(check ->
@@ -51,11 +50,11 @@ public record LegacyReplay(String run, Optional<Long> seed, String notice) {
                 .map(old -> new Token(successor.id(), old.seed(), old.sample()))
                 .map(renamed -> new LegacyReplay(
                         renamed.toString(), Optional.empty(), what + ": replaying the run on " + successor.id()))
-                .orElseGet(() -> search(successor.id(), token, what));
+                .orElseGet(() -> runCheckAnew(successor.id(), token, what));
     }
 
-    /** The old arguments mean nothing to the check, so it has to find a failing run of its own. */
-    private static LegacyReplay search(String id, Optional<Token> token, String why) {
+    /** The token's arguments do not fit the check, so the check must find a failing run of its own. */
+    private static LegacyReplay runCheckAnew(String id, Optional<Token> token, String why) {
         String seed = token.map(old -> " with seed " + old.seed()).orElse("");
         return new LegacyReplay(id, token.map(Token::seed), why + ": running " + id + seed + " instead");
     }

@@ -40,7 +40,6 @@ public final class LegacySourceRewriter {
         return renamed;
     }
 
-    /** The text of a source file for this kit. */
     static String upgraded(String java) {
         LegacySourceRewriter source = new LegacySourceRewriter(renamed(java));
         source.importAddress();
@@ -67,11 +66,11 @@ public final class LegacySourceRewriter {
         for (MatchResult constant : constants) {
             String any = constant.group(1).equals("Rule") ? "[A-Z][0-9]" : "(?<=@Checks\\()[A-Z_]+";
             String name = constant.group(2).equals("*") ? any : constant.group(2);
-            replaceInCode(UNQUALIFIED + name + "\\b", LegacySourceRewriter::id);
+            replaceInCode(UNQUALIFIED + name + "\\b", LegacySourceRewriter::idLiteral);
         }
         replaceInCode(
                 UNQUALIFIED + "(?:gossipkit\\.tests\\.)?(?:Rule|Item)\\.[A-Z][A-Z0-9_]+\\b",
-                constant -> id(constant.substring(constant.lastIndexOf('.') + 1)));
+                constant -> idLiteral(constant.substring(constant.lastIndexOf('.') + 1)));
         replaceInCode(UNQUALIFIED + "(?:gossipkit\\.tests\\.)?Rule\\b(?!\\.)", type -> "String");
     }
 
@@ -93,7 +92,7 @@ public final class LegacySourceRewriter {
                 UNQUALIFIED + "TraceEvent\\.Changed\\b(?!\\.class)", type -> "gossipkit.tests.swim.harness.Change");
     }
 
-    private static String id(String constant) {
+    private static String idLiteral(String constant) {
         return '"' + (constant.matches("[A-Z][0-9]") ? constant : constant.toLowerCase(Locale.ROOT)) + '"';
     }
 

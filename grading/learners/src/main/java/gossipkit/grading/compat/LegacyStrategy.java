@@ -50,11 +50,7 @@ public enum LegacyStrategy {
         this.settings = new TreeMap<>(settings);
     }
 
-    /**
-     * The strategy that the user named last, if any.
-     *
-     * @throws UsageError if there is none with that name
-     */
+    /** The strategy that the user named last, if any. An unknown name is a {@link UsageError}. */
     public static Optional<LegacyStrategy> in(List<Said> said) {
         return said.stream()
                 .filter(one -> one.key().equals(KEY))
@@ -94,11 +90,7 @@ public enum LegacyStrategy {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /**
-     * The lab whose members run.
-     *
-     * @throws UsageError if this kit was handed out without it
-     */
+    /** The lab whose members run. Throws a {@link UsageError} if this kit was handed out without it. */
     public Lab lab() {
         if (this != SWIM && !Labs.has(RUMOUR)) {
             throw new UsageError("the strategy " + label() + " needs the lab " + RUMOUR
@@ -127,11 +119,7 @@ public enum LegacyStrategy {
         return this != SWIM && SWIM_ONLY.contains(said.key().word());
     }
 
-    /**
-     * One line that names the command that replaces this strategy.
-     *
-     * @param subject whose members run, as a command line names it
-     */
+    /** One line with the command that replaces this strategy. {@code subject} is written as on a command line. */
     public String notice(String subject, List<Said> said) {
         String options = settings.entrySet().stream()
                 .map(setting -> " --" + setting.getKey() + " " + setting.getValue())

@@ -17,7 +17,7 @@ public final class NumberSeed {
 
     private NumberSeed() {}
 
-    /** The secret that stands for that argument, if it is a number. Platform packages store it like any other. */
+    /** Encodes a numeric argument as a secret text, which packages store like any other. Empty if it is no number. */
     public static Optional<String> secretOf(String argument) {
         return number(argument).map(number -> PREFIX + number);
     }

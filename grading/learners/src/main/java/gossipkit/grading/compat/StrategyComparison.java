@@ -33,23 +33,19 @@ public final class StrategyComparison {
     private static final List<Integer> LOSS_PERCENT = List.of(0, 5, 20);
     private static final double PERCENT = 100;
 
-    private final List<Said> said;
+    private final List<Said> userSettings;
     private final Scenario swim;
     private final int seeds;
 
-    /** @param said the settings for all runs; faults play no part */
-    public StrategyComparison(List<Said> said, int seeds) {
-        this.said = said.stream().filter(one -> !one.key().isRepeatable()).toList();
-        this.swim = LegacyStrategy.SWIM.scenario(this.said);
+    /** @param userSettings the settings for all runs; faults play no part */
+    public StrategyComparison(List<Said> userSettings, int seeds) {
+        this.userSettings =
+                userSettings.stream().filter(one -> !one.key().isRepeatable()).toList();
+        this.swim = LegacyStrategy.SWIM.scenario(this.userSettings);
         this.seeds = seeds;
     }
 
-    /**
-     * Whether a command line asks for this comparison.
-     *
-     * @param compared the value of {@code --compare}, if that is given
-     * @param stacked whether {@code --stack} is given
-     */
+    /** {@code compared} is the value of {@code --compare}, and {@code stacked} whether {@code --stack} is given. */
     public static boolean isAskedFor(Optional<String> compared, Lab lab, boolean stacked) {
         return compared.filter(String::isEmpty).isPresent() && lab.id().equals(Labs.FLAGSHIP) && !stacked;
     }
@@ -71,9 +67,9 @@ public final class StrategyComparison {
         for (LegacyStrategy strategy : LegacyStrategy.values()) {
             List<Coverage> coverage = new ArrayList<>();
             for (int loss : LOSS_PERCENT) {
-                Said lost = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
-                Scenario scenario = strategy.scenario(
-                        Stream.concat(said.stream(), Stream.of(lost)).toList());
+                Said lossSetting = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
+                Scenario scenario = strategy.scenario(Stream.concat(userSettings.stream(), Stream.of(lossSetting))
+                        .toList());
                 List<ClusterRun> runs = series.run(strategy.label(), scenario, runner -> runner.run(now -> {}));
                 String value = strategy.label() + (loss == 0 ? "" : ", " + loss + " % loss");
                 ComparedRow figures = ComparedRow.of(value, runs, List.of());
@@ -127,7 +123,7 @@ public final class StrategyComparison {
     /** The copies that told nobody anything new, per member. */
     private static double redundancy(LegacyStrategy strategy, ClusterRun run) {
         int members = run.members().size();
-        double told = Math.max(0, members * run.percentInformed() / PERCENT - 1);
-        return (copies(strategy, run) - told) / members;
+        double newlyInformed = Math.max(0, members * run.percentInformed() / PERCENT - 1);
+        return (copies(strategy, run) - newlyInformed) / members;
     }
 }

@@ -42,7 +42,6 @@ public final class Upgrade {
     private final List<FileChange> changes = new ArrayList<>();
     private final Set<String> leftToDo = new LinkedHashSet<>();
 
-    /** @param dryRun whether to only show the changes */
     public Upgrade(KitFolder kit, boolean dryRun, PrintWriter out) {
         this.kit = kit;
         this.dryRun = dryRun;
@@ -59,12 +58,12 @@ public final class Upgrade {
             for (Path file : files(paths.isEmpty() ? List.of(kit.root()) : paths)) {
                 Optional<FileChange> change = FileChange.of(file);
                 if (change.isPresent()) {
-                    make(change.get());
+                    applyAndShow(change.get());
                 }
             }
             if (!dryRun) {
                 refitMutants();
-                compile();
+                listCompileErrors();
             }
         } catch (IOException e) {
             throw failure(e);
@@ -86,7 +85,7 @@ public final class Upgrade {
             if (Files.notExists(path)) {
                 throw new UsageError("there is no file or folder " + path);
             }
-            for (Path part : parts(path.toRealPath())) {
+            for (Path part : foldersToUpgrade(path.toRealPath())) {
                 try (Stream<Path> all = Files.walk(part)) {
                     all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                             .filter(file -> !isGenerated(part.relativize(file)))
@@ -97,7 +96,7 @@ public final class Upgrade {
         return files;
     }
 
-    private static List<Path> parts(Path path) {
+    private static List<Path> foldersToUpgrade(Path path) {
         boolean isKit = Files.isDirectory(path.resolve("exercise")) && Files.isDirectory(path.resolve("grading"));
         return isKit ? EDITED.stream().map(path::resolve).filter(Files::exists).toList() : List.of(path);
     }
@@ -106,7 +105,7 @@ public final class Upgrade {
         return relative.toString().replace('\\', '/').matches("(.*/)?(target|\\.git)/.*");
     }
 
-    private void make(FileChange change) throws IOException {
+    private void applyAndShow(FileChange change) throws IOException {
         if (change.collides()) {
             leftToDo.add(name(change.from()) + " belongs at " + name(change.to())
                     + ", where there is a different file: merge the two, and delete the first");
@@ -147,7 +146,7 @@ public final class Upgrade {
                                 : "")));
     }
 
-    private void compile() throws IOException {
+    private void listCompileErrors() throws IOException {
         SortedSet<Path> folders = new TreeSet<>();
         changes.stream()
                 .filter(change -> change.to().toString().endsWith(".java"))

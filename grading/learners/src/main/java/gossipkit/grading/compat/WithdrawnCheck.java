@@ -8,9 +8,7 @@ import java.util.Optional;
 /**
  * A check that a release had, and that this kit lacks. {@code withdrawn-checks.tsv} lists them.
  *
- * @param lab the id of its lab
  * @param successor the id of the check that tests the same rule
- * @param reason why it was withdrawn
  */
 public record WithdrawnCheck(String lab, String id, Optional<String> successor, String reason) {
 

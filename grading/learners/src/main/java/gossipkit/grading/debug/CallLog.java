@@ -18,12 +18,7 @@ final class CallLog {
     private final Consumer<Call> beforeCall;
     private Call unfinished;
 
-    /**
-     * A call of a method or constructor.
-     *
-     * @param number from 1, over all objects
-     * @param query whether it only reads the object's state
-     */
+    /** A call of a method or constructor, numbered from 1 over all objects. A {@code query} only reads state. */
     record Call(int number, String object, String name, boolean query) {}
 
     @FunctionalInterface
@@ -39,12 +34,12 @@ final class CallLog {
     Instances observe(Instances instances, Part part) {
         return arguments -> {
             String object = CallName.nameOf(arguments);
-            InvocationHandler made = log(object, part.constructorCall(), false, () -> instances.make(arguments));
+            InvocationHandler instance = log(object, part.constructorCall(), false, () -> instances.make(arguments));
             return (proxy, method, values) -> log(
                     object,
                     CallName.of(method, values),
                     part.queries().contains(method.getName()),
-                    () -> made.invoke(proxy, method, values));
+                    () -> instance.invoke(proxy, method, values));
         };
     }
 
@@ -70,7 +65,7 @@ final class CallLog {
                 .or(() -> last(call -> !call.query()));
     }
 
-    /** The call that has that number in the diagram, which skips constructors and most queries. */
+    /** The call with the given number in the sequence diagram, which skips constructors and most queries. */
     Optional<Call> inDiagram(List<RecordedCall> shown, int number) {
         return shown.stream()
                 .filter(call -> call.number() == number)
@@ -78,7 +73,7 @@ final class CallLog {
                 .map(call -> calls.get(call.ordinal() - 1));
     }
 
-    /** Forgets the calls after the given number, such as calls of later tries. */
+    /** Forgets the calls after call {@code number}. {@code returned} says whether that call returned normally. */
     void endWith(int number, boolean returned) {
         calls.subList(number, calls.size()).clear();
         unfinished = returned ? null : calls.get(number - 1);

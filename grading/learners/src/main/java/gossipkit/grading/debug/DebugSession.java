@@ -27,13 +27,10 @@ public final class DebugSession {
     private static final int PORT_MAX = 65_535;
 
     private final int port;
-    private final CompletableFuture<Void> announced = new CompletableFuture<>();
-    private volatile boolean listened;
+    private final CompletableFuture<Void> stopAnnounced = new CompletableFuture<>();
+    private volatile boolean reachedStop;
 
-    /**
-     * @param port 0 for any free one
-     * @throws UsageError if nothing can listen on that port
-     */
+    /** Port 0 means any free port. Throws a {@link UsageError} if nothing can listen on the port. */
     public DebugSession(int port) {
         if (port < 0 || port > PORT_MAX) {
             throw new UsageError("--debug-port is a number from 0 to " + PORT_MAX + ", such as 5005");
@@ -52,7 +49,7 @@ public final class DebugSession {
     /**
      * Returns when the debugger has let the run finish.
      *
-     * @param call its number in the diagram, or {@link DebuggedRun#FAILING_CALL}
+     * @param call the number in the diagram of the call to stop in, or {@link DebuggedRun#FAILING_CALL}
      * @throws GraderFault if the JVM does not get as far as that call
      */
     public void run(KitFolder kit, Subject subject, Token token, int call, PrintWriter out) {
@@ -62,7 +59,7 @@ public final class DebugSession {
             int status = new Program(command(kit, subject, token, call, agent.getLocalPort()))
                     .mergingErrors()
                     .relay(StandardCharsets.UTF_8, line -> show(line, out));
-            if (status != 0 && !listened) {
+            if (status != 0 && !reachedStop) {
                 throw new GraderFault("the JVM for the debugger ended with exit code " + status);
             }
         } catch (IOException e) {
@@ -89,14 +86,14 @@ public final class DebugSession {
     private void connect(ServerSocket agent, ServerSocket debuggers, PrintWriter out) {
         try (Socket jvm = agent.accept()) {
             StoppedJvm stopped = new StoppedJvm(jvm);
-            listened = true;
+            reachedStop = true;
             // The task for VS Code expects the two lines in this order.
-            announced.thenRun(
+            stopAnnounced.thenRun(
                     () -> show("  Waiting for a debugger on " + LOOPBACK + ":" + debuggers.getLocalPort(), out));
             stopped.serve(debuggers);
         } catch (IOException e) {
             // A JVM that ends before it stops says why itself.
-            if (listened) {
+            if (reachedStop) {
                 show("  The debugger could not attach: " + e.getMessage(), out);
             }
         }
@@ -106,7 +103,7 @@ public final class DebugSession {
         out.println(line);
         out.flush();
         if (line.contains(DebuggedRun.ANNOUNCEMENT)) {
-            announced.complete(null);
+            stopAnnounced.complete(null);
         }
     }
 }

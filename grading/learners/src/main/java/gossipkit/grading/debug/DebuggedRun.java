@@ -32,21 +32,17 @@ public final class DebuggedRun {
     private final Replay replay;
     private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
 
-    DebuggedRun(SubjectOrigin.Loader loader, CompiledSubject plain, CheckCatalogue checks) {
+    DebuggedRun(SubjectOrigin.Loader loader, CompiledSubject withoutStops, CheckCatalogue checks) {
         this.loader = loader;
-        compiled = StopPoints.in(plain);
+        compiled = StopPoints.in(withoutStops);
         replay = new Replay(checks, killSwitch);
     }
 
-    /**
-     * The program that {@link DebugSession} starts. It is a process of its own, so it finds the kit itself.
-     *
-     * @param arguments a token, a subject, and the number of a call
-     */
+    /** Runs in the JVM that {@link DebugSession} starts. The arguments are a token, a subject and a call's number. */
     public static void main(String[] arguments) throws Ungradable {
         Subjects subjects = new Subjects(KitFolder.find());
-        CompiledSubject plain = subjects.compile(subjects.find(arguments[1]));
-        new DebuggedRun(subjects::load, plain, CheckCatalogue.of(plain.lab()))
+        CompiledSubject withoutStops = subjects.compile(subjects.find(arguments[1]));
+        new DebuggedRun(subjects::load, withoutStops, CheckCatalogue.of(withoutStops.lab()))
                 .stopIn(Token.parse(arguments[0]), Integer.parseInt(arguments[2]));
     }
 
@@ -77,7 +73,7 @@ public final class DebuggedRun {
         String last = result.passed() ? "the last call" : "the failing call";
         String which = number == FAILING_CALL ? last : "call " + number;
         announce(which + ": " + stop.name() + " of " + stop.object());
-        replay(token, new CallLog(call -> stopIf(call.number() == stop.number())));
+        replay(token, new CallLog(call -> stopInNextMethodIf(call.number() == stop.number())));
         return DebugStop.takeLine();
     }
 
@@ -105,7 +101,7 @@ public final class DebuggedRun {
         System.out.println(ANNOUNCEMENT + call + ". Ctrl-C cancels.");
     }
 
-    private static void stopIf(boolean due) {
+    private static void stopInNextMethodIf(boolean due) {
         if (due) {
             DebugStop.inNextMethod();
         }

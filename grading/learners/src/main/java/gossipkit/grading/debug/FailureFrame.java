@@ -25,11 +25,11 @@ public final class FailureFrame {
     public static Optional<StackTraceElement> of(CheckReport check, SubjectOrigin subject, CheckCatalogue checks)
             throws Ungradable {
         CompiledSubject compiled = subject.compiled();
-        Optional<Place> threw =
+        Optional<Place> throwSite =
                 check.message().flatMap(message -> message.failure().place());
-        Optional<StackTraceElement> found = threw.isPresent()
-                ? linesIn(compiled, threw.get().file())
-                        .filter(line -> line.getLineNumber() == threw.get().line())
+        Optional<StackTraceElement> found = throwSite.isPresent()
+                ? linesIn(compiled, throwSite.get().file())
+                        .filter(line -> line.getLineNumber() == throwSite.get().line())
                         .findFirst()
                 : failingCall(check, subject, checks);
         return found.or(() -> linesIn(compiled, compiled.lab().exercise().file())

@@ -32,10 +32,10 @@ final class StopPoints {
     }
 
     private static void addTo(ClassNode type) {
-        type.methods.stream().filter(StopPoints::isEntry).forEach(StopPoints::insert);
+        type.methods.stream().filter(StopPoints::isCallableByTests).forEach(StopPoints::insert);
     }
 
-    private static boolean isEntry(MethodNode method) {
+    private static boolean isCallableByTests(MethodNode method) {
         boolean callable = (method.access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0;
         return callable && !method.name.equals("<clinit>") && method.instructions.size() > 0;
     }
@@ -58,7 +58,7 @@ final class StopPoints {
         stop.add(new InsnNode(Opcodes.POP));
         stop.add(body);
         stop.add(new FrameNode(Opcodes.F_SAME, 0, null, 0, null));
-        insertAtFirstLine(method, stop);
+        insertBeforeFirstLine(method, stop);
         method.tryCatchBlocks.add(0, new TryCatchBlockNode(thrown, caught, caught, STOP));
     }
 
@@ -66,7 +66,7 @@ final class StopPoints {
      * The first label stays with the first instruction, because jumps and frames refer to it. The new code gets a label
      * of its own, with the same line and the same variables.
      */
-    private static void insertAtFirstLine(MethodNode method, InsnList code) {
+    private static void insertBeforeFirstLine(MethodNode method, InsnList code) {
         LabelNode start = new LabelNode();
         AbstractInsnNode first = method.instructions.getFirst();
         if (first.getNext() instanceof LineNumberNode line) {

@@ -33,8 +33,8 @@ final class StoppedJvm {
     private static final int CLASS_ID_OFFSET = 30;
 
     private final Socket jvm;
-    private final ByteBuffer stop;
-    private int commands;
+    private final ByteBuffer stopEvent;
+    private int lastCommandId;
 
     /** @throws EOFException if the JVM ends before it stops */
     StoppedJvm(Socket jvm) throws IOException {
@@ -44,11 +44,11 @@ final class StoppedJvm {
         // The first packet says that the JVM has started, and waits.
         readPacket();
         byte[] name = DebugStop.class.getName().getBytes(StandardCharsets.UTF_8);
-        send(request(CLASS_PREPARE, CLASS_MATCH).putInt(name.length).put(name));
+        send(eventRequest(CLASS_PREPARE, CLASS_MATCH).putInt(name.length).put(name));
         long classId = resumeUntil(CLASS_PREPARE).getLong(CLASS_ID_OFFSET);
-        send(request(EXCEPTION, EXCEPTION_ONLY).putLong(classId).putShort(CAUGHT_OR_NOT));
+        send(eventRequest(EXCEPTION, EXCEPTION_ONLY).putLong(classId).putShort(CAUGHT_OR_NOT));
         // A debugger drops an event that it has not requested, unless the request's id is 0.
-        stop = resumeUntil(EXCEPTION).putInt(REQUEST_ID_OFFSET, 0);
+        stopEvent = resumeUntil(EXCEPTION).putInt(REQUEST_ID_OFFSET, 0);
     }
 
     /** Returns when a debugger has attached and left. Other connections, such as an editor's probe, are closed. */
@@ -57,7 +57,7 @@ final class StoppedJvm {
             try (Socket debugger = debuggers.accept()) {
                 if (Arrays.equals(HANDSHAKE, debugger.getInputStream().readNBytes(HANDSHAKE.length))) {
                     debugger.getOutputStream().write(HANDSHAKE);
-                    debugger.getOutputStream().write(stop.array());
+                    debugger.getOutputStream().write(stopEvent.array());
                     new Thread(() -> forward(debugger, jvm), "debugger-commands").start();
                     forward(jvm, debugger);
                 }
@@ -75,13 +75,14 @@ final class StoppedJvm {
         }
     }
 
-    private ByteBuffer request(byte event, byte filter) {
+    private ByteBuffer eventRequest(byte event, byte filter) {
         return command(REQUEST_EVENT).put(event).put(SUSPEND_ALL).putInt(1).put(filter);
     }
 
+    /** Starts a JDWP packet with its header: length (set by {@link #send}), id, flags and command code. */
     private ByteBuffer command(short code) {
         ByteBuffer packet = ByteBuffer.allocate(COMMAND_BYTES_MAX);
-        return packet.putInt(0).putInt(++commands).put((byte) 0).putShort(code);
+        return packet.putInt(0).putInt(++lastCommandId).put((byte) 0).putShort(code);
     }
 
     /** Returns the next packet from the JVM. */

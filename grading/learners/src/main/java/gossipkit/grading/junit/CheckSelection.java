@@ -13,11 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 
-/**
- * The code and the checks that a Maven test run in a checkout of the kit asks {@link ChecksEngine} to run.
- *
- * @param byName whether the command has {@code -Dtest}
- */
+/** What {@link ChecksEngine} runs in a Maven build of the kit. {@code byName} is true under {@code -Dtest}. */
 record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName) {
 
     /** The property in which a profile of the root pom names the code, as a SUBJECT of the kit's commands. */
@@ -55,10 +51,10 @@ record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName)
     }
 
     String describe() {
-        return "the checks of " + subject.lab() + " on " + code();
+        return "the checks of " + subject.lab() + " on " + describeCode();
     }
 
-    private String code() {
+    private String describeCode() {
         if (subject instanceof Subject.Starter starter) {
             return "your code in " + starter.kit().root().relativize(starter.folder());
         }

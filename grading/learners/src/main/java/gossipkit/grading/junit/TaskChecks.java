@@ -18,7 +18,7 @@ public final class TaskChecks implements BeforeAllCallback, AfterAllCallback {
 
     private final Supplier<Stream<DynamicTest>> factory;
 
-    private Stream<DynamicTest> opened = Stream.empty();
+    private Stream<DynamicTest> testStream = Stream.empty();
     private List<DynamicTest> tests = List.of();
     private State state = State.CLOSED;
 
@@ -52,12 +52,12 @@ public final class TaskChecks implements BeforeAllCallback, AfterAllCallback {
 
     private void open() {
         try {
-            opened = factory.get();
+            testStream = factory.get();
         } catch (AssertionFailedError notGraded) {
             state = State.UNGRADABLE;
             throw notGraded;
         }
-        tests = opened.toList();
+        tests = testStream.toList();
         state = State.OPEN;
     }
 
@@ -76,6 +76,6 @@ public final class TaskChecks implements BeforeAllCallback, AfterAllCallback {
     /** Unloads the code under test. */
     void close() {
         state = State.CLOSED;
-        opened.close();
+        testStream.close();
     }
 }

@@ -17,7 +17,7 @@ public record QuizFiles(KitFolder kit, Lab lab) {
         return kit.instructions(lab).resolve("QUIZ.md");
     }
 
-    /** Where learners write their answers. */
+    /** The answer sheet, in which learners write their answers. */
     public Path sheet() {
         return kit.instructions(lab).resolve("quiz.txt");
     }

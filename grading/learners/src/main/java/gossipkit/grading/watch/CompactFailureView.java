@@ -16,7 +16,7 @@ final class CompactFailureView {
     private static final int DIAGRAM_ROWS_MIN = 4;
 
     private final Paint paint;
-    private final List<String> text;
+    private final List<String> findingLines;
     private final List<String> state;
     private final List<String> diagram;
     private final List<String> hint;
@@ -26,11 +26,11 @@ final class CompactFailureView {
     CompactFailureView(CheckReport check, int hints, Paint paint, int columns) {
         this.paint = paint;
         FailureText failure = new FailureText(paint, "", 0, columns);
-        text = LineWrap.wrapped(failure.finding(check), columns);
+        findingLines = LineWrap.wrapped(failure.finding(check), columns);
         state = LineWrap.wrapped(failure.state(check), columns);
-        List<String> drawn =
+        List<String> diagramLines =
                 check.diagram().map(run -> failure.drawing(run.withoutHeader())).orElse(List.of());
-        diagram = LineWrap.wrapped(drawn, columns).stream()
+        diagram = LineWrap.wrapped(diagramLines, columns).stream()
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);
@@ -40,26 +40,26 @@ final class CompactFailureView {
         suspects = SuspectsText.brief(check.suspects(), hints, columns);
     }
 
-    /** At most that many lines; empty if even the shortest form needs more. No line is shortened. */
-    Optional<List<String>> lines(int room) {
-        int free = room - text.size() - hint.size();
-        if (diagram.isEmpty() || free < DIAGRAM_ROWS_MIN) {
+    /** At most {@code rowsMax} uncut lines; empty if the failure has no diagram, or the shortest form needs more. */
+    Optional<List<String>> lines(int rowsMax) {
+        int freeRows = rowsMax - findingLines.size() - hint.size();
+        if (diagram.isEmpty() || freeRows < DIAGRAM_ROWS_MIN) {
             return Optional.empty();
         }
-        List<String> guess = free - suspects.size() < DIAGRAM_ROWS_MIN ? List.of() : suspects;
-        free -= guess.size();
-        List<String> lines = new ArrayList<>(text);
-        if (state.size() + diagram.size() < free) {
+        List<String> shownSuspects = freeRows - suspects.size() < DIAGRAM_ROWS_MIN ? List.of() : suspects;
+        freeRows -= shownSuspects.size();
+        List<String> lines = new ArrayList<>(findingLines);
+        if (state.size() + diagram.size() < freeRows) {
             lines.addAll(state);
         }
         lines.add(diagram.get(0));
-        int steps = Math.min(diagram.size() - 1, free - 2);
+        int steps = Math.min(diagram.size() - 1, freeRows - 2);
         if (steps < diagram.size() - 1) {
             lines.add(paint.weak("       ... press m for the earlier steps"));
         }
         lines.addAll(diagram.subList(diagram.size() - steps, diagram.size()));
         lines.addAll(hint);
-        lines.addAll(guess);
+        lines.addAll(shownSuspects);
         if (steps == diagram.size() - 1) {
             lines.add(paint.weak("  ... press m for more"));
         }

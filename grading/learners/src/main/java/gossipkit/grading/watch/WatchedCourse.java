@@ -12,17 +12,14 @@ import java.util.function.Supplier;
 public final class WatchedCourse {
 
     private final Optional<Path> file;
-    private final Supplier<Grader> graders;
-    private Optional<String> applied = Optional.empty();
+    private final Supplier<Grader> graderFactory;
+    private Optional<String> appliedYaml = Optional.empty();
     private Grader grader;
 
-    /**
-     * @param file empty if the command has no course folder
-     * @param graders makes a grader for the lab as {@link Labs} has it at that moment
-     */
-    public WatchedCourse(Optional<Path> file, Supplier<Grader> graders) {
+    /** {@code file} is empty without a course folder. The factory reads the lab from {@link Labs} each time. */
+    public WatchedCourse(Optional<Path> file, Supplier<Grader> graderFactory) {
         this.file = file;
-        this.graders = graders;
+        this.graderFactory = graderFactory;
     }
 
     /** For a {@link SourceWatch}: the text of the file, or why it cannot be read. */
@@ -34,17 +31,13 @@ public final class WatchedCourse {
         }
     }
 
-    /**
-     * Returns the same grader until the file changes.
-     *
-     * @throws UsageError if the file is missing or wrong
-     */
+    /** Returns the same grader until the file changes. Throws a {@link UsageError} if the file is missing or wrong. */
     public Grader grader() {
         Optional<String> text = file.map(TextFile::read);
-        if (grader == null || !text.equals(applied)) {
+        if (grader == null || !text.equals(appliedYaml)) {
             text.ifPresent(Labs::reload);
-            applied = text;
-            grader = graders.get();
+            appliedYaml = text;
+            grader = graderFactory.get();
         }
         return grader;
     }

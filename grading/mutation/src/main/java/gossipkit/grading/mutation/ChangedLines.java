@@ -43,14 +43,13 @@ final class ChangedLines {
         return of(reference, files, place -> probed.contains(place) && listing.hasCode(place));
     }
 
-    /** @param runs whether a line of the mutant has instructions */
-    static Set<Place> of(Map<String, String> reference, Map<String, String> mutant, Predicate<Place> runs) {
+    static Set<Place> of(Map<String, String> reference, Map<String, String> mutant, Predicate<Place> hasInstructions) {
         Set<Place> changed = new HashSet<>();
         mutant.forEach((file, text) -> {
             List<String> before = reference.getOrDefault(file, "").lines().toList();
             DiffUtils.diff(before, text.lines().toList()).getDeltas().stream()
                     .filter(ChangedLines::changesCode)
-                    .forEach(delta -> changed.addAll(lines(file, delta.getTarget(), runs)));
+                    .forEach(delta -> changed.addAll(lines(file, delta.getTarget(), hasInstructions)));
         });
         return changed;
     }
@@ -81,22 +80,22 @@ final class ChangedLines {
                 .allMatch(NO_CODE.asMatchPredicate());
     }
 
-    private static List<Place> lines(String file, Chunk<String> chunk, Predicate<Place> runs) {
+    private static List<Place> lines(String file, Chunk<String> chunk, Predicate<Place> hasInstructions) {
         int before = chunk.getPosition();
         int after = before + chunk.size() + 1;
-        List<Place> own =
-                running(file, IntStream.range(before + 1, after), runs).toList();
-        if (!own.isEmpty()) {
-            return own;
+        List<Place> changedCode = withInstructions(file, IntStream.range(before + 1, after), hasInstructions)
+                .toList();
+        if (!changedCode.isEmpty()) {
+            return changedCode;
         }
         return Stream.of(
                         IntStream.range(0, DISTANCE_MAX).map(distance -> before - distance),
                         IntStream.range(after, after + DISTANCE_MAX))
-                .flatMap(side -> running(file, side, runs).limit(1))
+                .flatMap(side -> withInstructions(file, side, hasInstructions).limit(1))
                 .toList();
     }
 
-    private static Stream<Place> running(String file, IntStream numbers, Predicate<Place> runs) {
-        return numbers.mapToObj(number -> new Place(file, number)).filter(runs);
+    private static Stream<Place> withInstructions(String file, IntStream numbers, Predicate<Place> hasInstructions) {
+        return numbers.mapToObj(number -> new Place(file, number)).filter(hasInstructions);
     }
 }

@@ -15,7 +15,7 @@ public final class ClassicMutants {
 
     private ClassicMutants() {}
 
-    /** The mutants with the origin {@code sheet}. If there are none, one fitting mutant for each classic mistake. */
+    /** The mutants that {@code origin: sheet} marks as classic mistakes, or else one fitting mutant for each. */
     public static List<MutantResult> among(List<MutantResult> results, Lab lab) {
         List<MutantResult> ofSheet = results.stream()
                 .filter(result -> result.mutant().origin().equals("sheet"))
@@ -45,7 +45,7 @@ public final class ClassicMutants {
     public static Optional<String> killerOf(MutantResult result) {
         List<String> ofMistake = mistakeOf(result).map(ClassicMistake::checks).orElse(List.of());
         List<String> ofTask = result.killedBy().stream()
-                .filter(check -> isDeclared(check, result.mutant()))
+                .filter(check -> isInDeclaredTask(check, result.mutant()))
                 .toList();
         return Stream.of(ofMistake, ofTask, result.killedBy())
                 .flatMap(List::stream)
@@ -62,10 +62,10 @@ public final class ClassicMutants {
     }
 
     private static boolean sharesTask(ClassicMistake mistake, KnownMutant mutant) {
-        return mistake.checks().stream().anyMatch(check -> isDeclared(check, mutant));
+        return mistake.checks().stream().anyMatch(check -> isInDeclaredTask(check, mutant));
     }
 
-    private static boolean isDeclared(String check, KnownMutant mutant) {
+    private static boolean isInDeclaredTask(String check, KnownMutant mutant) {
         return check.startsWith(mutant.declared() + ".");
     }
 }

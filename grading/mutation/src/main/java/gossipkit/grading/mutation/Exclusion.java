@@ -33,6 +33,7 @@ public record Exclusion(Kind kind, String reason) {
             return meaning;
         }
 
+        /** Whether the mutant is left out of the total, in the score without excluded mutants. */
         boolean leavesDenominator() {
             return this != NOT_TESTED;
         }
@@ -57,7 +58,7 @@ public record Exclusion(Kind kind, String reason) {
             return Optional.of("the mutant is called equivalent, but a witness shows a different answer."
                     + " Let a check kill it, or change its kind");
         }
-        return kind == Kind.UNSPECIFIED ? quotationError(plain(instructions)) : Optional.empty();
+        return kind == Kind.UNSPECIFIED ? quotationError(withoutMarkup(instructions)) : Optional.empty();
     }
 
     private Optional<String> quotationError(String instructions) {
@@ -65,20 +66,20 @@ public record Exclusion(Kind kind, String reason) {
                 .matcher(reason)
                 .results()
                 .map(found -> found.group(1))
-                .filter(text -> !plain(text).isEmpty())
+                .filter(text -> !withoutMarkup(text).isEmpty())
                 .toList();
         if (quotations.isEmpty()) {
             return Optional.of("the mutant is called unspecified, but quotes nothing."
                     + " Put the sentence of the instructions that allows it in double quotes");
         }
         return quotations.stream()
-                .filter(text -> !instructions.contains(plain(text)))
+                .filter(text -> !instructions.contains(withoutMarkup(text)))
                 .findFirst()
                 .map(text -> "the instructions do not say \"" + text + "\". Quote the lab's README.md or BONUS.md");
     }
 
     /** The text without line breaks, bullets, link targets, anchors and marks of emphasis. */
-    private static String plain(String markdown) {
+    private static String withoutMarkup(String markdown) {
         return markdown.replaceAll("(?m)^ *(> ?)*([-+] )?", "")
                 .replaceAll("]\\([^)]*\\)|</?a( [^>]*)?>|[`*_\\\\\\[\\]]", "")
                 .replaceAll("[\\s\\h]+", " ")

@@ -1,10 +1,6 @@
 package gossipkit.grading.mutation;
 
-/**
- * What is wrong with a line in a file of exclusions.
- *
- * @param isError whether the kit has refuted the exclusion; otherwise the line only has no effect
- */
+/** A problem with a line in a file of exclusions: an error if the kit has refuted it, a warning if it has no effect. */
 public record ExclusionProblem(boolean isError, String message) {
 
     @Override

@@ -24,7 +24,7 @@ public final class FailureRecord {
     /** The seed of the records in {@code mutants/failures}. */
     public static final long SEED = 1;
 
-    private static final int SUBSET_DIGITS = 12;
+    private static final int SUBSET_HASH_DIGITS = 12;
     private static final String COMMENT = """
             # The checks that each mutant fails with seed %d, and the first failure of its report.
             # Written by "%s". Do not edit it.
@@ -45,17 +45,17 @@ public final class FailureRecord {
         Lab lab = run.catalogue().lab();
         String command = KitCommand.IN_FILES.line("mutants", "--record", "--lab", lab);
         String checks = Fingerprint.ofChecks(lab, ActiveCourse.owns(lab.id()))
-                + ids(run.catalogue().checks().stream().filter(FailureRecord::covers));
+                + hashOfIds(run.catalogue().checks().stream().filter(FailureRecord::covers));
         return new FailureRecord(run, SEED, new ResultStore(file, COMMENT.formatted(SEED, command), checks));
     }
 
     /** A record in the cache or a batch's folder, for results that are not committed. Its hash covers the grader. */
     public static FailureRecord kept(Path file, MutantRun run, long seed) {
-        String checks = Fingerprint.of(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
+        String checks = Fingerprint.of(run.catalogue().lab()) + hashOfIds(run.catalogue().checks().stream());
         return new FailureRecord(run, seed, new ResultStore(file, "", checks));
     }
 
-    private static String ids(Stream<CheckInfo> checks) {
+    private static String hashOfIds(Stream<CheckInfo> checks) {
         Sha256 hash = new Sha256();
         checks.map(CheckInfo::id).forEach(hash::addPart);
         return hash.hex();
@@ -71,11 +71,7 @@ public final class FailureRecord {
         return mutants.stream().filter(mutant -> find(mutant).isEmpty()).toList();
     }
 
-    /**
-     * Grades the mutants that lack a current line, and drops the lines of unlisted mutants. Can be resumed.
-     *
-     * @return how many mutants were graded
-     */
+    /** Grades the mutants that lack a current line and returns their count. Drops unlisted mutants. Can be resumed. */
     public int update(List<KnownMutant> mutants, Progress progress) {
         store.retain(mutants.stream().map(KnownMutant::id).toList());
         List<KnownMutant> missing = missing(mutants);
@@ -92,8 +88,8 @@ public final class FailureRecord {
     }
 
     /** The stored result of running only the given checks on the mutant. */
-    Optional<MutantFailures> find(KnownMutant mutant, List<CheckInfo> some) {
-        return store.find(id(mutant, some), run.codeHash(mutant), MutantFailures.class);
+    Optional<MutantFailures> find(KnownMutant mutant, List<CheckInfo> subset) {
+        return store.find(id(mutant, subset), run.codeHash(mutant), MutantFailures.class);
     }
 
     /** The mutant's line, even if it is stale. */
@@ -105,12 +101,12 @@ public final class FailureRecord {
         store.put(mutant.id(), run.codeHash(mutant), found);
     }
 
-    void put(KnownMutant mutant, List<CheckInfo> some, MutantFailures found) {
-        store.put(id(mutant, some), run.codeHash(mutant), found);
+    void put(KnownMutant mutant, List<CheckInfo> subset, MutantFailures found) {
+        store.put(id(mutant, subset), run.codeHash(mutant), found);
     }
 
-    private static String id(KnownMutant mutant, List<CheckInfo> some) {
-        return mutant.id() + "/" + ids(some.stream()).substring(0, SUBSET_DIGITS);
+    private static String id(KnownMutant mutant, List<CheckInfo> subset) {
+        return mutant.id() + "/" + hashOfIds(subset.stream()).substring(0, SUBSET_HASH_DIGITS);
     }
 
     /** What the mutant fails. Grades the mutant if the record lacks it. */
@@ -127,13 +123,13 @@ public final class FailureRecord {
         return get(mutant).failed();
     }
 
-    /** Which of those checks the mutant fails. Only these are run. */
-    public List<String> failed(KnownMutant mutant, List<CheckInfo> some) {
-        return of(mutant, some).failed();
+    /** The ids of the checks in the subset that the mutant fails. No other check is run. */
+    public List<String> failed(KnownMutant mutant, List<CheckInfo> subset) {
+        return of(mutant, subset).failed();
     }
 
-    MutantFailures of(KnownMutant mutant, List<CheckInfo> some) {
+    MutantFailures of(KnownMutant mutant, List<CheckInfo> subset) {
         return store.get(
-                id(mutant, some), run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, some, seed));
+                id(mutant, subset), run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, subset, seed));
     }
 }

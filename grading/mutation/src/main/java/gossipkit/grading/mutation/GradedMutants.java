@@ -50,7 +50,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     public Stream<KnownMutant> stream() {
         Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
         if (!lab.isProject()) {
-            return all.filter(mutant -> lab.isImported() || !isOfCourse(mutant) || !onlyLoops(mutant));
+            return all.filter(mutant -> lab.isImported() || !isOfCourse(mutant) || !isCaughtOnlyByLimits(mutant));
         }
         CheckCatalogue catalogue = catalogue();
         List<CheckInfo> visible =
@@ -64,19 +64,19 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 all.filter(mutant -> record.failed(mutant, visible).isEmpty()
                         && !record.failed(mutant, hidden).isEmpty());
         return lab.isTestsOnly()
-                ? missedByStarter(onlyHidden.map(this::titledByChange).toList())
+                ? missedByStarter(onlyHidden.map(this::withDiffAsTitle).toList())
                 : onlyHidden;
     }
 
-    /** Only a course's mutants need the test for endless loops. The kit's have a 0 in {@code kills.txt} instead. */
+    /** Only a course's mutants are tested for endless loops. The kit's are marked by a 0 in {@code kills.txt}. */
     private boolean isOfCourse(KnownMutant mutant) {
         return ActiveCourse.folder()
                 .filter(course -> kit.diff(mutant).startsWith(course.mutants()))
                 .isPresent();
     }
 
-    /** Whether checks catch the mutant only at a limit. Learners cannot kill it, since a hanging test is no kill. */
-    private boolean onlyLoops(KnownMutant mutant) {
+    /** Learners cannot kill a mutant that only exceeds a limit, since a hanging test is no kill. */
+    private boolean isCaughtOnlyByLimits(KnownMutant mutant) {
         CheckCatalogue catalogue = catalogue();
         MutantFailures found = FailureRecord.committed(kit.failures(lab), runOf(catalogue))
                 .find(mutant)
@@ -91,12 +91,12 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     public double shareOfBareCalls() {
         CheckCatalogue catalogue = catalogue();
         FailureRecord record = recordOf(catalogue);
-        Predicate<KnownMutant> isObvious = mutant -> mutant.title().matches(".* becomes .*return null;.*")
+        Predicate<KnownMutant> isKilledByAnyCall = mutant -> mutant.title().matches(".* becomes .*return null;.*")
                 || !record.of(mutant, hiddenIn(catalogue))
                         .idsWith(Outcome.CRASHED, Outcome.TIMED_OUT)
                         .isEmpty();
         return stream()
-                .mapToInt(mutant -> isObvious.test(mutant) ? 1 : 0)
+                .mapToInt(mutant -> isKilledByAnyCall.test(mutant) ? 1 : 0)
                 .average()
                 .orElse(0);
     }
@@ -122,7 +122,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
     }
 
-    private KnownMutant titledByChange(KnownMutant mutant) {
+    private KnownMutant withDiffAsTitle(KnownMutant mutant) {
         return mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)));
     }
 

@@ -21,7 +21,7 @@ public final class IncrementalMatrix {
     private final List<KnownMutant> mutants;
     private final FailureRecord committed;
     private final EarlierKillers earlierKillers;
-    private final List<CheckInfo> ofCourse;
+    private final List<CheckInfo> courseChecks;
     private final List<Row> rows = new ArrayList<>();
 
     /** Reads the record and the cache of that kit, and runs nothing. */
@@ -31,7 +31,7 @@ public final class IncrementalMatrix {
         this.mutants = mutants;
         this.committed = FailureRecord.committed(kit.failures(lab), run);
         this.earlierKillers = new EarlierKillers(kit, run.catalogue(), committed);
-        this.ofCourse = run.catalogue().checks().stream()
+        this.courseChecks = run.catalogue().checks().stream()
                 .filter(check -> !FailureRecord.covers(check))
                 .toList();
         for (long seed : run.seeds()) {
@@ -41,11 +41,8 @@ public final class IncrementalMatrix {
     }
 
     /**
-     * Finds out whether each mutant is killed. The checks that killed it before run first, and the others only if it
-     * survives those.
-     *
-     * @param otherWork runs in this process while the workers start on the mutants
-     * @return results whose status is final, but whose lists of killers may be incomplete
+     * Finds out whether each mutant is killed; the lists of killers may stay incomplete. The checks that killed it
+     * before run first, and the others only if it survives those. Meanwhile, this process runs {@code otherWork}.
      */
     public List<MutantResult> decide(Runnable otherWork, Progress progress) {
         MutantQueue queue = new MutantQueue(run, progress);
@@ -82,7 +79,7 @@ public final class IncrementalMatrix {
     private List<MutantFailures> failuresOf(KnownMutant mutant) {
         return rows.stream()
                 .filter(row -> row.mutant.id().equals(mutant.id()))
-                .map(row -> row.known)
+                .map(row -> row.failuresSoFar)
                 .toList();
     }
 
@@ -93,7 +90,7 @@ public final class IncrementalMatrix {
         private final long seed;
         private final FailureRecord cache;
         private final List<CheckInfo> unrecorded;
-        private MutantFailures known = MutantFailures.NONE;
+        private MutantFailures failuresSoFar = MutantFailures.NONE;
         private ResultOrigin origin = ResultOrigin.NOW;
         private boolean complete;
 
@@ -101,7 +98,7 @@ public final class IncrementalMatrix {
             this.mutant = mutant;
             this.seed = seed;
             this.cache = cache;
-            this.unrecorded = ofCourse.stream()
+            this.unrecorded = courseChecks.stream()
                     .filter(check -> mutant.bonus() || !check.item().bonus())
                     .toList();
             Optional<MutantFailures> recorded = seed == FailureRecord.SEED ? committed.find(mutant) : Optional.empty();
@@ -110,7 +107,7 @@ public final class IncrementalMatrix {
             } else if (recorded.flatMap(MutantFailures::first).isPresent()) {
                 // The record has a failure, so only the course's checks are missing. A recorded survivor needs the full
                 // grade of the next branch, since a course's check may be its first failure.
-                known = recorded.get();
+                failuresSoFar = recorded.get();
                 origin = ResultOrigin.RECORD_AND_NOW;
                 cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, ResultOrigin.RECORD_AND_CACHE));
             } else {
@@ -119,7 +116,7 @@ public final class IncrementalMatrix {
         }
 
         boolean isUndecided() {
-            return !complete && known.killers().isEmpty();
+            return !complete && failuresSoFar.killers().isEmpty();
         }
 
         void queueEarlierKillers(MutantQueue queue) {
@@ -130,7 +127,7 @@ public final class IncrementalMatrix {
             if (killers.isEmpty() || origin == ResultOrigin.RECORD_AND_NOW) {
                 queueRest(queue);
             } else {
-                queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> known = found);
+                queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> failuresSoFar = found);
             }
         }
 
@@ -150,11 +147,11 @@ public final class IncrementalMatrix {
         }
 
         private void addToRecorded(MutantFailures found, ResultOrigin from) {
-            completeWith(known.plus(found, run.catalogue()), from);
+            completeWith(failuresSoFar.plus(found, run.catalogue()), from);
         }
 
         private void completeWith(MutantFailures found, ResultOrigin from) {
-            known = found;
+            failuresSoFar = found;
             origin = from;
             complete = true;
         }

@@ -38,7 +38,7 @@ public record MutantFailures(
         for (CheckReport check : reports) {
             if (!check.passed()) {
                 Optional<String> rule =
-                        check.message().flatMap(told -> told.failure().rule());
+                        check.message().flatMap(shown -> shown.failure().rule());
                 checks.put(
                         check.id(),
                         check.outcome()
@@ -49,13 +49,13 @@ public record MutantFailures(
         return new MutantFailures(checks, first, false);
     }
 
-    /** Adds what other checks have found. The first failure stays. */
+    /** Merges in the failures of other checks, in the catalogue's order. Keeps this object's first failure. */
     MutantFailures plus(MutantFailures others, CheckCatalogue catalogue) {
-        Map<String, String> both = new LinkedHashMap<>();
+        Map<String, String> merged = new LinkedHashMap<>();
         for (CheckInfo check : catalogue.checks()) {
-            both.computeIfAbsent(check.id(), id -> checks.getOrDefault(id, others.checks.get(id)));
+            merged.computeIfAbsent(check.id(), id -> checks.getOrDefault(id, others.checks.get(id)));
         }
-        return new MutantFailures(both, first, notCompiled);
+        return new MutantFailures(merged, first, notCompiled);
     }
 
     /** The ids of the checks in which the mutant fails, crashes or exceeds a limit. */

@@ -4,7 +4,10 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.List;
 
-/** A request to run checks on one mutant with one seed. It holds only ids, so it can go to a {@link MutantWorker}. */
+/**
+ * A request to run checks on one mutant with one seed. It holds only ids, so it can go to a {@link MutantWorker}. If
+ * {@code explains} is true, the grade also explains its failures.
+ */
 record MutantJob(String lab, boolean explains, Kind kind, String mutant, long seed, List<String> checks) {
 
     enum Kind {

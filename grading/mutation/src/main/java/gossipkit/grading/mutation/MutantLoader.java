@@ -12,10 +12,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 
-/**
- * Loads the mutants of one lab without compiling their unchanged files again. A mutant that is loaded this way keeps no
- * link to its sources, so its grade cannot name suspicious lines.
- */
+/** Loads a lab's mutants without recompiling unchanged files. Their grades cannot name suspicious lines. */
 final class MutantLoader implements SubjectLoader {
 
     private final Subjects subjects;

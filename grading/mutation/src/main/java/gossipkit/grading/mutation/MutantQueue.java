@@ -31,8 +31,8 @@ final class MutantQueue {
     private final Optional<MutantRun> localRun;
     private final Progress progress;
     private final Queue<Entry> waiting = new ConcurrentLinkedQueue<>();
-    private int added;
-    private int done;
+    private int mutantsAdded;
+    private int mutantsDone;
 
     /** @param locally gives the result without a worker; empty for PIT's mutants */
     private record Entry(Request request, Consumer<Answer> result, Optional<Runnable> locally) {}
@@ -66,22 +66,22 @@ final class MutantQueue {
                 new Request(Optional.of(job), Optional.empty()),
                 answer -> result.accept(answer.written().orElseThrow()),
                 Optional.of(() -> deliver(result, job.runWith(run, mutant)))));
-        added++;
+        mutantsAdded++;
     }
 
     /** @param result is called by one thread at a time */
     void add(PitJob job, Consumer<List<PitMutation>> result) {
-        addRest(job, new ArrayList<>(), result);
-        added += job.size();
+        queueRemainingMutants(job, new ArrayList<>(), result);
+        mutantsAdded += job.size();
     }
 
     /** A mutant that hangs ends its worker, so the mutants after it become a new job. */
-    private void addRest(PitJob job, List<PitMutation> found, Consumer<List<PitMutation>> result) {
+    private void queueRemainingMutants(PitJob job, List<PitMutation> found, Consumer<List<PitMutation>> result) {
         Consumer<Answer> collect = answer -> {
             PitRun.Stretch stretch = answer.pit().orElseThrow();
             found.addAll(stretch.mutations());
             if (stretch.hung()) {
-                addRest(job, found, result);
+                queueRemainingMutants(job, found, result);
             } else {
                 result.accept(found);
             }
@@ -90,7 +90,6 @@ final class MutantQueue {
                 new Request(Optional.empty(), Optional.of(job.skip(found.size()))), collect, Optional.empty()));
     }
 
-    /** Runs all jobs that are waiting. */
     void drain() {
         drainAfter(() -> {});
     }
@@ -98,7 +97,7 @@ final class MutantQueue {
     /** Starts the workers, runs {@code otherWork} in this process, and then helps with the remaining jobs. */
     void drainAfter(Runnable otherWork) {
         int cores = Runtime.getRuntime().availableProcessors();
-        int workers = localRun.map(run -> workersBeside(run, cores)).orElse(cores);
+        int workers = localRun.map(run -> workerCountFor(run, cores)).orElse(cores);
         try (WorkerPool pool =
                 new WorkerPool((number, folder) -> MutantWorker.program(kit, folder), workers, () -> {})) {
             List<Runnable> threads = new ArrayList<>(Collections.nCopies(workers, () -> feedWorker(pool)));
@@ -112,7 +111,7 @@ final class MutantQueue {
     }
 
     /** The number of workers to start: 0 for a custom set of checks, since a worker loads the lab's own checks. */
-    private int workersBeside(MutantRun run, int cores) {
+    private int workerCountFor(MutantRun run, int cores) {
         int useful = Math.min(cores - 1, waiting.size() / JOBS_PER_WORKER_MIN);
         CheckCatalogue used = run.catalogue();
         return useful > 0
@@ -174,7 +173,7 @@ final class MutantQueue {
     }
 
     private synchronized void mutantDone() {
-        done++;
-        progress.ended(done, added);
+        mutantsDone++;
+        progress.ended(mutantsDone, mutantsAdded);
     }
 }

@@ -19,11 +19,7 @@ public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
 
     static final MutantVerdict NOT_COMPILED = new MutantVerdict(Optional.of("it does not compile"), Optional.empty());
 
-    /**
-     * The check that is shown for a mutant.
-     *
-     * @param method the Java class and method of the check
-     */
+    /** The killing check that the report shows. {@code method} is its Java class and method. */
     public record Killer(String method, CheckReport check) {}
 
     /** @param grade a full grade, or a grade of only the checks that show a classic mistake */

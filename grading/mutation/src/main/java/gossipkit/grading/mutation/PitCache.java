@@ -29,8 +29,9 @@ final class PitCache {
     Optional<PitResults> find(PitTarget target) {
         return store(target)
                 .find(target.name(), target.sources().codeHash(), Kept.class)
-                .flatMap(kept ->
-                        kept.text().equals(text(target)) ? Optional.of(kept.results()) : moved(kept.results(), target));
+                .flatMap(kept -> kept.text().equals(text(target))
+                        ? Optional.of(kept.results())
+                        : renumbered(kept.results(), target));
     }
 
     void put(PitTarget target, PitResults results) {
@@ -49,7 +50,7 @@ final class PitCache {
                 .methods();
     }
 
-    /** Compiles the class, and finds its mutations. */
+    /** Compiles the target and finds its mutations, but runs no check on them. */
     PitRun untried(PitTarget target) {
         return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
     }
@@ -59,7 +60,8 @@ final class PitCache {
         return ResultStore.inCache(kit, target.lab(), target.name());
     }
 
-    private Optional<PitResults> moved(PitResults results, PitTarget target) {
+    /** Updates the line numbers, after an edit that has changed only comments or layout. */
+    private Optional<PitResults> renumbered(PitResults results, PitTarget target) {
         return results.movedTo(untried(target).mutations());
     }
 

@@ -63,18 +63,18 @@ final class PitFilters {
 
     /** Names the filter that drops the most of those mutations, with PIT's description of it. */
     String whyDropped(ClassTree type, List<MutationDetails> mutations, Mutater mutater) {
-        Map<Feature, Integer> kept = new TreeMap<>(Comparator.comparing(Feature::name));
+        Map<Feature, Integer> mutationsKeptByFilter = new TreeMap<>(Comparator.comparing(Feature::name));
         for (MutationInterceptorFactory factory : plugins.findInterceptors()) {
             MutationInterceptor filter = create(List.of(factory));
             filter.begin(type);
-            kept.merge(
+            mutationsKeptByFilter.merge(
                     factory.provides(),
                     filter.intercept(new ArrayList<>(mutations), mutater).size(),
                     Math::min);
             filter.end();
         }
-        Feature strictest =
-                Collections.min(kept.entrySet(), Map.Entry.comparingByValue()).getKey();
+        Feature strictest = Collections.min(mutationsKeptByFilter.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
         return "PIT's filter " + strictest.name().toUpperCase(Locale.ROOT) + " (\"" + strictest.description() + "\")";
     }
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 public record PitFindings(
         PitOutcome reference, List<PitOutcome> variants, boolean variantsPending, List<UnmutatedMethod> unmutated) {
 
-    /** Creates findings without pending variants and without unmutated methods. */
     public PitFindings(PitOutcome reference, List<PitOutcome> variants) {
         this(reference, variants, false, List.of());
     }
@@ -68,12 +67,11 @@ public record PitFindings(
                 .toList();
     }
 
-    /** How many mutations survive without an exclusion. */
+    /** How many mutants are "open": they survive and have no exclusion. */
     public long openSurvivors() {
         return mutations().filter(PitMutation::isOpen).count();
     }
 
-    /** Whether a mutation survives with an exclusion. */
     public boolean hasExclusions() {
         return mutations().anyMatch(mutation -> mutation.exclusion().isPresent());
     }

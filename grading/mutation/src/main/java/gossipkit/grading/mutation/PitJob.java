@@ -11,10 +11,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.SortedMap;
 
 /**
- * A job for a {@link MutantWorker}: run the checks on PIT's mutants of a reference or variant, from the number
- * {@code first} up to but excluding {@code end}.
- *
- * @param name the name of the reference or variant in error messages
+ * A job for a {@link MutantWorker}: run the checks on PIT's mutants from number {@code first} up to but excluding
+ * {@code end}. {@code name} identifies the mutated reference or variant in error messages.
  */
 record PitJob(String name, String lab, SortedMap<String, String> files, int first, int end) {
 

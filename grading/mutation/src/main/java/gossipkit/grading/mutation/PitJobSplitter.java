@@ -71,13 +71,13 @@ final class PitJobSplitter {
 
     private void partDone(Part part, List<PitMutation> found) {
         finished.put(part, found);
-        List<Part> ofClass = parts.stream()
+        List<Part> partsOfTarget = parts.stream()
                 .filter(other -> other.target().equals(part.target()))
                 .toList();
-        if (finished.keySet().containsAll(ofClass)) {
+        if (finished.keySet().containsAll(partsOfTarget)) {
             results.accept(
                     part.target(),
-                    new PitResults(ofClass.stream()
+                    new PitResults(partsOfTarget.stream()
                             .map(finished::get)
                             .flatMap(List::stream)
                             .toList()));

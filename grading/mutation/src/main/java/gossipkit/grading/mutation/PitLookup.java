@@ -30,14 +30,14 @@ import java.util.stream.Stream;
  */
 public final class PitLookup {
 
-    private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
+    private static final String MAVEN_XML = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
     private final PitCache cache;
-    private final List<PitFile> named = new ArrayList<>();
-    private final Optional<PitFile> ofMaven;
+    private final List<PitFile> userFiles = new ArrayList<>();
+    private final Optional<PitFile> mavenReport;
     private final Set<Path> writtenNow = new HashSet<>();
-    private final Set<String> warnedOf = new HashSet<>();
+    private final Set<String> warnedMethods = new HashSet<>();
     private final Consumer<String> warnings;
 
     /**
@@ -55,10 +55,10 @@ public final class PitLookup {
                 throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
                         + " make it with mvn -Pmutation verify");
             }
-            named.add(xml);
+            userFiles.add(xml);
         }
-        named.sort(Comparator.comparing(PitFile::written).reversed());
-        ofMaven = readIfComplete(kit.root().resolve(OF_MAVEN), warnings);
+        userFiles.sort(Comparator.comparing(PitFile::written).reversed());
+        mavenReport = readIfComplete(kit.root().resolve(MAVEN_XML), warnings);
     }
 
     /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
@@ -115,36 +115,37 @@ public final class PitLookup {
     }
 
     private boolean isCurrent(PitTarget target, CheckCatalogue checks) {
-        return cache.find(target).isPresent() || namedFile(target, checks).isPresent();
+        return cache.find(target).isPresent() || userFileResults(target, checks).isPresent();
     }
 
+    /** A file that the user names is the only source if it covers the target. Otherwise: the cache, then Maven. */
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
-        boolean isNamed = about(target, named).isPresent();
-        Optional<PitResults> cached = isNamed ? Optional.empty() : cache.find(target);
+        boolean hasUserFile = firstCovering(target, userFiles).isPresent();
+        Optional<PitResults> cached = hasUserFile ? Optional.empty() : cache.find(target);
         if (cached.isPresent()) {
             ResultOrigin origin = writtenNow.contains(cache.file(target)) ? ResultOrigin.NOW : ResultOrigin.CACHE;
             return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
         }
-        Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
-        boolean hasRun = isNamed
+        Optional<PitResults> results = hasUserFile ? userFileResults(target, checks) : mavenResults(target, checks);
+        boolean hasRun = hasUserFile
                 || Files.exists(cache.file(target))
-                || about(target, ofMaven.stream().toList())
-                        .filter(xml -> ifCurrent(xml, target, checks).isEmpty())
+                || firstCovering(target, mavenReport.stream().toList())
+                        .filter(xml -> resultsIfCurrent(xml, target, checks).isEmpty())
                         .isPresent();
         return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), ResultOrigin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 
-    private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
-        return about(target, named).flatMap(xml -> ifCurrent(xml, target, checks));
+    private Optional<PitResults> userFileResults(PitTarget target, CheckCatalogue checks) {
+        return firstCovering(target, userFiles).flatMap(xml -> resultsIfCurrent(xml, target, checks));
     }
 
     /** Maven's file is used only if it is newer than the cache, since a restored source may have an old timestamp. */
-    private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
+    private Optional<PitResults> mavenResults(PitTarget target, CheckCatalogue checks) {
         long cachedMillis = cache.file(target).toFile().lastModified();
-        return about(target, ofMaven.stream().toList())
+        return firstCovering(target, mavenReport.stream().toList())
                 .filter(xml -> xml.written().toMillis() > cachedMillis)
-                .flatMap(xml -> ifCurrent(xml, target, checks))
+                .flatMap(xml -> resultsIfCurrent(xml, target, checks))
                 .filter(results -> coversEachMethod(results, target));
     }
 
@@ -156,19 +157,19 @@ public final class PitLookup {
                 .map(PitMutation::method)
                 .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
                 .findFirst();
-        missing.filter(warnedOf::add)
-                .ifPresent(method -> warnings.accept("ignored: " + OF_MAVEN + " covers only a part of " + target.lab()
+        missing.filter(warnedMethods::add)
+                .ifPresent(method -> warnings.accept("ignored: " + MAVEN_XML + " covers only a part of " + target.lab()
                         + ": it has no mutant of " + method));
         return missing.isEmpty();
     }
 
-    private static Optional<PitFile> about(PitTarget target, List<PitFile> files) {
+    private static Optional<PitFile> firstCovering(PitTarget target, List<PitFile> files) {
         return files.stream()
                 .filter(xml -> target.isReference() && PitXml.covers(xml, target.lab()))
                 .findFirst();
     }
 
-    private Optional<PitResults> ifCurrent(PitFile xml, PitTarget target, CheckCatalogue checks) {
+    private Optional<PitResults> resultsIfCurrent(PitFile xml, PitTarget target, CheckCatalogue checks) {
         return isOlderThanASource(xml, target.lab())
                 ? Optional.empty()
                 : PitXml.results(xml, target.sources().files(), checks);
@@ -176,7 +177,7 @@ public final class PitLookup {
 
     /** The sources are those of the reference and of the checks, without the starters and the other labs. */
     private boolean isOlderThanASource(PitFile xml, Lab lab) {
-        String foreign = Labs.names().stream()
+        String ignoredPaths = Labs.names().stream()
                 .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
                 // The simulator, which all labs share, uses the API types of the main lab.
                 .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
@@ -185,15 +186,15 @@ public final class PitLookup {
         for (String module : List.of("exercise", "tests")) {
             Path folder = kit.root().resolve(module + "/src/main/java");
             CourseFolder.files(folder).stream()
-                    .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
+                    .filter(file -> !PathOrder.nameIn(folder, file).matches(ignoredPaths))
                     .forEach(files::add);
         }
         // The time of a folder shows that a source was deleted or renamed. A named file need only be newer
         // than the sources themselves.
-        boolean isUnasked = ofMaven.filter(file -> file == xml).isPresent();
+        boolean isMavenReport = mavenReport.filter(file -> file == xml).isPresent();
         return files.stream()
                 .filter(file -> file.toString().endsWith(".java"))
-                .flatMap(file -> isUnasked ? Stream.of(file, file.getParent()) : Stream.of(file))
+                .flatMap(file -> isMavenReport ? Stream.of(file, file.getParent()) : Stream.of(file))
                 .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
     }
 }

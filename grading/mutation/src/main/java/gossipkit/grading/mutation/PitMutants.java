@@ -56,10 +56,10 @@ final class PitMutants {
         Log.disable();
         this.original = original;
         ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
-        Map<String, byte[]> own = original.classes();
+        Map<String, byte[]> compiled = original.classes();
         // The kit may contain a starter of the same name.
-        this.bytecode =
-                name -> Optional.ofNullable(own.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
+        this.bytecode = name ->
+                Optional.ofNullable(compiled.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
         MutationConfig config = new MutationConfig(
                 new GregorEngineFactory()
                         .createEngine(EngineArguments.arguments().withMutators(List.of(MUTATORS))),

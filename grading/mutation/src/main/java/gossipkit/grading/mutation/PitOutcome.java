@@ -10,11 +10,9 @@ import java.util.stream.Stream;
  * that no page can show them as current.
  *
  * @param name such as {@code reference} or {@code variant bits}
- * @param results present if they are current
  * @param stale whether there are only results from before a change of the code or the checks
  * @param target what was mutated; empty if there are no results, or they are those of several classes
  * @param problems the problems in the target's file of exclusions
- * @param origins where the result of each mutation comes from
  */
 public record PitOutcome(
         String name,

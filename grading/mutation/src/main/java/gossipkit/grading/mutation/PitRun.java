@@ -24,7 +24,7 @@ final class PitRun {
     private final CompiledSubject original;
     private final PitMutants mutants;
 
-    /** @param hung whether the last mutant hung, so that the remaining mutants need a new process */
+    /** The results of consecutive mutants. If the last one {@code hung}, the remaining ones need a new process. */
     record Stretch(List<PitMutation> mutations, boolean hung) {}
 
     /** @throws Ungradable if the class does not compile */
@@ -47,22 +47,21 @@ final class PitRun {
     }
 
     /**
-     * Runs the checks on the mutants from {@code first} up to but excluding {@code end}, until a mutant hangs.
-     *
-     * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
+     * Runs the checks on mutants {@code first} to {@code end - 1}, until one hangs. Throws a {@code GraderFault} if the
+     * unchanged class does not pass the checks.
      */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
         return run(checks, first, end, progress, Tapes.areUsableFor(checks.lab()));
     }
 
-    /** @param taped whether to use {@link Tapes}, which changes only the speed */
+    /** @param taped whether to use {@link Tapes} (recorded runs), which changes only the speed */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress, boolean taped) throws Ungradable {
         MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED, taped);
-        List<PitMutation> untried = mutations();
+        List<PitMutation> allMutations = mutations();
         List<PitMutation> results = new ArrayList<>();
-        for (int number = first; number < Math.min(end, untried.size()) && !analysis.hasHung(); number++) {
-            results.add(untried.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
-            progress.ended(number + 1, untried.size());
+        for (int number = first; number < Math.min(end, allMutations.size()) && !analysis.hasHung(); number++) {
+            results.add(allMutations.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
+            progress.ended(number + 1, allMutations.size());
         }
         return new Stretch(results, analysis.hasHung());
     }

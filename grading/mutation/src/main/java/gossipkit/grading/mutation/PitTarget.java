@@ -72,12 +72,12 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     private boolean isOfAnotherLab(String entry, KitFolder kit) {
         String file = entry.replaceFirst("[^\\w/].*", "") + ".java";
         String line = entry.replaceFirst("(.*? \\| ){2}", "");
-        String own = sources.files().getOrDefault(file, "");
-        return !own.contains(line)
+        String ownSource = sources.files().getOrDefault(file, "");
+        return !ownSource.contains(line)
                 && Labs.allWhole().stream()
                         .filter(other -> kit.rootOf(other).equals(root))
                         .map(other -> textOf(kit.solution(other).resolve(file)))
-                        .anyMatch(text -> own.isEmpty() ? !text.isEmpty() : text.contains(line));
+                        .anyMatch(text -> ownSource.isEmpty() ? !text.isEmpty() : text.contains(line));
     }
 
     private static String textOf(Path file) {
@@ -86,12 +86,12 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
 
     /** The path of the exclusions file for messages, relative to the kit or, for a course's lab, to the course. */
     public String exclusionsFile() {
-        return shown(folder() + "/" + EXCLUSIONS);
+        return displayPath(folder() + "/" + EXCLUSIONS);
     }
 
     /** The command-line argument that names this target, relative to the kit's or the course's folder. */
     String argument() {
-        return isReference ? Subject.Reference.argumentFor(lab()) : shown(folder());
+        return isReference ? Subject.Reference.argumentFor(lab()) : displayPath(folder());
     }
 
     private String folder() {
@@ -99,7 +99,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return isReference ? ofReference : "mutants/variants/" + lab() + "/" + sources.name();
     }
 
-    private String shown(String path) {
+    private String displayPath(String path) {
         return ActiveCourse.owns(lab().id()) ? "labs/" + lab() + "/" + path : path;
     }
 }

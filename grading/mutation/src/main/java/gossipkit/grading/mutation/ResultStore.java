@@ -26,22 +26,22 @@ import java.util.regex.Pattern;
  */
 public final class ResultStore {
 
-    private static final int DIGITS = 12;
-    private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + DIGITS + "}) (\\{.*)");
+    private static final int CHECKSUM_DIGITS = 12;
+    private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + CHECKSUM_DIGITS + "}) (\\{.*)");
 
     private final Path file;
     private final String checks;
     private final String header;
     private final SortedMap<String, Entry> entries = new TreeMap<>();
-    private final SortedMap<String, Entry> earlier = new TreeMap<>();
+    private final SortedMap<String, Entry> entriesIncludingStale = new TreeMap<>();
 
     private record Entry(String checksum, String json) {}
 
     /**
      * Reads the file, if it exists.
      *
-     * @param comment what the file is, in lines that begin with {@code #}
-     * @param checks the hash of what all its results depend on
+     * @param comment the file's description, in lines that begin with {@code #}
+     * @param checks the hash of everything that all its results depend on
      */
     public ResultStore(Path file, String comment, String checks) {
         this.file = file;
@@ -52,10 +52,10 @@ public final class ResultStore {
         lines.stream()
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)
-                .forEach(line -> earlier.put(line.group(1), new Entry(line.group(2), line.group(3))));
+                .forEach(line -> entriesIncludingStale.put(line.group(1), new Entry(line.group(2), line.group(3))));
         // After a merge, a file may have two header lines, and results for either hash.
         if (lines.stream().filter(line -> line.matches("checks \\w+")).toList().equals(List.of(checksLine))) {
-            entries.putAll(earlier);
+            entries.putAll(entriesIncludingStale);
         }
     }
 
@@ -65,9 +65,8 @@ public final class ResultStore {
     }
 
     /**
-     * The folder for results that may be deleted at any time. In a checkout, {@code mvn clean} empties it.
-     *
-     * @throws UsageError if the kit is installed and cannot write to its cache
+     * The folder for disposable results; {@code mvn clean} empties it in a checkout. Throws a {@link UsageError} if an
+     * installed kit cannot write to its cache.
      */
     public static Path cache(KitFolder kit) {
         if (kit.isInstalled() && !kit.canWriteCache()) {
@@ -85,14 +84,10 @@ public final class ResultStore {
         }
     }
 
-    /**
-     * Empty if the result is missing, edited, or about other code or checks.
-     *
-     * @param code the hash of what this result alone depends on
-     */
-    public <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
+    /** Empty if the result is missing, edited or stale. {@code codeHash} covers what this result alone depends on. */
+    public <T extends Record> Optional<T> find(String id, String codeHash, Class<T> type) {
         return Optional.ofNullable(entries.get(id))
-                .filter(entry -> entry.checksum().equals(checksum(checks, id, code, entry.json())))
+                .filter(entry -> entry.checksum().equals(checksum(checks, id, codeHash, entry.json())))
                 .flatMap(entry -> parse(entry, type));
     }
 
@@ -102,7 +97,7 @@ public final class ResultStore {
 
     /** The result that the file had when it was read, even if stale. Use it only as a hint for what to run first. */
     <T extends Record> Optional<T> findEarlier(String id, Class<T> type) {
-        return Optional.ofNullable(earlier.get(id)).flatMap(entry -> parse(entry, type));
+        return Optional.ofNullable(entriesIncludingStale.get(id)).flatMap(entry -> parse(entry, type));
     }
 
     private static <T extends Record> Optional<T> parse(Entry entry, Class<T> type) {
@@ -114,18 +109,18 @@ public final class ResultStore {
     }
 
     /** The stored result. If there is none, computes and stores it. */
-    public <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
-        return find(id, code, type).orElseGet(() -> {
+    public <T extends Record> T get(String id, String codeHash, Class<T> type, Supplier<T> computing) {
+        return find(id, codeHash, type).orElseGet(() -> {
             T result = computing.get();
-            put(id, code, result);
+            put(id, codeHash, result);
             return result;
         });
     }
 
     /** Writes the file at once, so that an interrupted run resumes. */
-    void put(String id, String code, Record result) {
+    void put(String id, String codeHash, Record result) {
         String json = WireText.of(result);
-        entries.put(id, new Entry(checksum(checks, id, code, json), json));
+        entries.put(id, new Entry(checksum(checks, id, codeHash, json), json));
         write();
     }
 
@@ -145,6 +140,6 @@ public final class ResultStore {
     private static String checksum(String... parts) {
         Sha256 hash = new Sha256();
         List.of(parts).forEach(hash::addPart);
-        return hash.hex().substring(0, DIGITS);
+        return hash.hex().substring(0, CHECKSUM_DIGITS);
     }
 }

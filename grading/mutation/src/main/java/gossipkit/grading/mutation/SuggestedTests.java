@@ -36,11 +36,7 @@ public record SuggestedTests(
     /** The folder with the tests, beside the report's page. */
     public static final String FOLDER = "suggested";
 
-    /**
-     * Searches for tests. PIT's results on the reference must be current.
-     *
-     * @param progress receives status messages
-     */
+    /** Searches for tests that kill the survivors. PIT's results on the reference must be current. */
     public static SuggestedTests search(
             CheckCatalogue checks, PitFindings pit, ComparedSubmissions cohort, long seed, Consumer<String> progress) {
         PitTarget target = pit.reference().target().orElseThrow();
@@ -124,16 +120,17 @@ public record SuggestedTests(
         if (!cohort.equals(ComparedSubmissions.NONE)) {
             facts.put(
                     "submissions that fail one",
-                    found.exposed() + " of " + cohort.fullMarks().size() + " with full marks"
+                    found.failingSubmissionCount() + " of " + cohort.fullMarks().size() + " with full marks"
                             + (cohort.others() == 0
                                     ? ""
                                     : " (" + cohort.others() + " more without full marks, and not tried)"));
         }
-        long disputed = found.tests().stream().filter(Suggestion::isDisputed).count();
-        if (disputed > 0) {
+        long failedByMost =
+                found.tests().stream().filter(Suggestion::isDisputed).count();
+        if (failedByMost > 0) {
             facts.put(
                     "tests that most submissions with full marks fail",
-                    disputed + " (disabled, and left out of the kills and failures above)");
+                    failedByMost + " (disabled, and left out of the kills and failures above)");
         }
         return facts;
     }

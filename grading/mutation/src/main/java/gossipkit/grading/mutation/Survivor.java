@@ -12,8 +12,8 @@ import java.util.OptionalInt;
 /**
  * A mutant of PIT that no check kills, with the texts that the mutation report shows for it.
  *
- * @param results all mutations of its class
- * @param suggested present if tests were searched for in its class
+ * @param results the results of all mutants of the same target
+ * @param suggested present if the kit has searched for tests that kill the target's survivors
  */
 public record Survivor(PitTarget target, PitMutation mutation, PitResults results, Optional<SuggestedTests> suggested) {
 

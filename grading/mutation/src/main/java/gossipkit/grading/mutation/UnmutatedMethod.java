@@ -9,9 +9,7 @@ import org.pitest.bytecode.analysis.MethodTree;
 
 /**
  * A method that has logic, but no mutant from PIT. The report lists it, since the score says nothing about it.
- *
- * @param method {@code Class.method}
- * @param line the line of the method's first statement
+ * {@code method} is a text such as {@code Class.method}, and {@code line} is that of its first statement.
  */
 public record UnmutatedMethod(String method, int line, String reason) {
 
@@ -48,9 +46,9 @@ public record UnmutatedMethod(String method, int line, String reason) {
 
     private static boolean isGenerated(ClassTree type, MethodTree method) {
         String signature = method.rawNode().name + method.rawNode().desc;
-        boolean ofEveryEnum = (type.rawNode().access & Opcodes.ACC_ENUM) != 0
+        boolean isImplicitEnumMethod = (type.rawNode().access & Opcodes.ACC_ENUM) != 0
                 && (signature.startsWith("values()") || signature.startsWith("valueOf(Ljava/lang/String;)"));
-        return ofEveryEnum || type.isSynthetic() || method.isSynthetic() && !method.isGeneratedLambdaMethod();
+        return isImplicitEnumMethod || type.isSynthetic() || method.isSynthetic() && !method.isGeneratedLambdaMethod();
     }
 
     private static boolean calculatesOrDecides(AbstractInsnNode node) {

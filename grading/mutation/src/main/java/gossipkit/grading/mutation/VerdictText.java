@@ -12,7 +12,7 @@ import java.util.Set;
 public final class VerdictText {
 
     /** With more mutants, the details would not fit into 24 lines. */
-    private static final int DETAILED_MAX = 4;
+    private static final int DETAILED_MUTANTS_MAX = 4;
 
     private static final int REASON_CHARS_MAX = 105;
 
@@ -22,7 +22,7 @@ public final class VerdictText {
     public static String of(KillMatrix matrix, List<ExplainedMutant> mutants, Paint paint) {
         StringBuilder text = new StringBuilder(
                 "Mutants of " + matrix.reference().lab() + ", run now with " + matrix.seedText() + "\n\n");
-        if (mutants.size() > DETAILED_MAX) {
+        if (mutants.size() > DETAILED_MUTANTS_MAX) {
             text.append(table(mutants));
         } else {
             mutants.forEach(mutant -> text.append(details(mutant, paint)));

@@ -53,16 +53,17 @@ class SuggestedForCohortTest {
 
         SuggestedTests tests = lab.suggest(cohort);
 
-        assertThat(tests.found().tests().stream().flatMap(test -> test.exposed().stream()))
+        assertThat(tests.found().tests().stream().flatMap(test -> test.failingSubmissions().stream()))
                 .containsOnly("distinct", "set", "capped", "shared");
         for (String name : cohort.keySet()) {
             assertThat(lab.failingOn(cohort.get(name), tests))
                     .as(name)
-                    .isEqualTo(WeakLab.numbers(tests, test -> test.exposed().contains(name)));
+                    .isEqualTo(WeakLab.numbers(
+                            tests, test -> test.failingSubmissions().contains(name)));
         }
         assertThat(tests.found().tests()).noneMatch(Suggestion::isDisputed).allMatch(test -> test.calls() <= 11);
         assertThat(Stream.concat(tests.found().tests().stream(), tests.found().simpler().stream()))
-                .anyMatch(test -> test.calls() == 4 && test.exposed().contains("set"));
+                .anyMatch(test -> test.calls() == 4 && test.failingSubmissions().contains("set"));
     }
 
     @Test
@@ -75,7 +76,7 @@ class SuggestedForCohortTest {
                 .tests();
 
         assertThat(tests).extracting(Suggestion::isDisputed).containsExactly(false, true);
-        assertThat(tests.get(0).exposed()).containsExactly("cy");
+        assertThat(tests.get(0).failingSubmissions()).containsExactly("cy");
         assertThat(tests.get(1).calls()).isEqualTo(2);
         assertThat(tests.get(1).expected()).isEqualTo("returns 0");
         assertThat(tests.get(1).groups())
@@ -93,7 +94,7 @@ class SuggestedForCohortTest {
 
         SuggestedTests tests = sorted.suggest(Map.of("scaled", scaled, "reversed", reversed));
 
-        assertThat(tests.found().exposed()).isOne();
+        assertThat(tests.found().failingSubmissionCount()).isOne();
         assertThat(sorted.failingOn(scaled, tests)).isEmpty();
         assertThat(sorted.failingOn(reversed, tests)).isNotEmpty();
     }
@@ -117,7 +118,7 @@ class SuggestedForCohortTest {
 
         SuggestedTests tests = printing.suggest(Map.of("blank", blank, "wrong", wrong));
 
-        assertThat(tests.found().exposed()).isOne();
+        assertThat(tests.found().failingSubmissionCount()).isOne();
         assertThat(printing.failingOn(blank, tests)).isEmpty();
         assertThat(printing.failingOn(wrong, tests)).hasSize(1);
     }
@@ -131,7 +132,7 @@ class SuggestedForCohortTest {
                         Map.of("ada", shop.replace("static", ""), "bo", shop.replace("List", "Set")))
                 .found();
 
-        assertThat(found.exposed()).isZero();
+        assertThat(found.failingSubmissionCount()).isZero();
         assertThat(found.incomplete()).containsOnlyKeys("ada", "bo");
     }
 
@@ -146,7 +147,7 @@ class SuggestedForCohortTest {
 
         SuggestionResult found = lab.suggest(cohort).found();
 
-        assertThat(found.exposed()).isEqualTo(4);
+        assertThat(found.failingSubmissionCount()).isEqualTo(4);
         assertThat(found.incomplete()).containsOnlyKeys("endless", "exits", "greedy");
         assertThat(found.tests().stream()
                         .flatMap(test -> test.groups().stream())

@@ -25,67 +25,67 @@ final class AddressMappingMember implements BroadcastProtocol {
     private static final List<Address> USUAL = List.of(Member.address(2), Member.address(3), Member.address(4));
 
     private final BroadcastProtocol member;
-    private final List<Address> odd;
+    private final List<Address> unusual;
 
-    AddressMappingMember(BroadcastProtocol member, List<Address> odd) {
+    AddressMappingMember(BroadcastProtocol member, List<Address> unusual) {
         this.member = member;
-        this.odd = odd;
+        this.unusual = unusual;
     }
 
     private static Address translate(Address address, List<Address> from, List<Address> to) {
         return from.contains(address) ? to.get(from.indexOf(address)) : address;
     }
 
-    private Address odd(Address usual) {
-        return translate(usual, USUAL, odd);
+    private Address toUnusual(Address usual) {
+        return translate(usual, USUAL, unusual);
     }
 
-    private List<BroadcastAction> usual(List<BroadcastAction> actions) {
+    private List<BroadcastAction> toUsual(List<BroadcastAction> actions) {
         return actions.stream()
                 .map(action -> action instanceof Send send
-                        ? new Send(translate(send.to(), odd, USUAL), send.message())
+                        ? new Send(translate(send.to(), unusual, USUAL), send.message())
                         : action)
                 .toList();
     }
 
-    private Set<Address> usual(Set<Address> peers) {
+    private Set<Address> toUsual(Set<Address> peers) {
         return peers == null
                 ? null
-                : peers.stream().map(peer -> translate(peer, odd, USUAL)).collect(Collectors.toSet());
+                : peers.stream().map(peer -> translate(peer, unusual, USUAL)).collect(Collectors.toSet());
     }
 
     @Override
     public List<BroadcastAction> peerUp(Address peer) {
-        return usual(member.peerUp(odd(peer)));
+        return toUsual(member.peerUp(toUnusual(peer)));
     }
 
     @Override
     public List<BroadcastAction> peerDown(Address peer) {
-        return usual(member.peerDown(odd(peer)));
+        return toUsual(member.peerDown(toUnusual(peer)));
     }
 
     @Override
     public List<BroadcastAction> broadcast(Bytes payload) {
-        return usual(member.broadcast(payload));
+        return toUsual(member.broadcast(payload));
     }
 
     @Override
     public List<BroadcastAction> handleMessage(Address from, BroadcastMessage message) {
-        return usual(member.handleMessage(odd(from), message));
+        return toUsual(member.handleMessage(toUnusual(from), message));
     }
 
     @Override
     public List<BroadcastAction> handleTimer(String name) {
-        return usual(member.handleTimer(name));
+        return toUsual(member.handleTimer(name));
     }
 
     @Override
     public Set<Address> eagerPeers() {
-        return usual(member.eagerPeers());
+        return toUsual(member.eagerPeers());
     }
 
     @Override
     public Set<Address> lazyPeers() {
-        return usual(member.lazyPeers());
+        return toUsual(member.lazyPeers());
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 final class AwkwardRuns {
 
     /** A value of maxRemembered that a generated history seldom reaches. */
-    private static final int ROOMY = 50;
+    private static final int LARGE_MEMORY = 50;
 
     private AwkwardRuns() {}
 
@@ -20,31 +20,30 @@ final class AwkwardRuns {
         int delays = draw.below(History.DELAYS.size());
         List<Input> inputs = new ArrayList<>();
         inputs.add(Input.setting(Kind.DELAYS, delays));
-        int memory = draw.of(1, 2, 3, 4, ROOMY, ROOMY, ROOMY);
+        int memory = draw.of(1, 2, 3, 4, LARGE_MEMORY, LARGE_MEMORY, LARGE_MEMORY);
         inputs.add(Input.setting(Kind.MEMORY, memory));
         if (draw.oneIn(2)) {
             inputs.add(Input.setting(Kind.ADDRESSES, draw.below(AddressMappingMember.CHOICES.size())));
         }
-        int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
-        SearchSequences episodes =
+        int firstNumber = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
+        SearchSequences searches =
                 new SearchSequences(draw, History.DELAYS.get(delays).get(1));
         if (draw.number() % 3 == 0) {
-            inputs.addAll(episodes.secondSearch(first));
+            inputs.addAll(searches.secondSearch(firstNumber));
         }
-        inputs.addAll(randomSteps(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
-        if (draw.number() % 3 == 1 && memory < ROOMY) {
+        inputs.addAll(randomSteps(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), firstNumber));
+        if (draw.number() % 3 == 1 && memory < LARGE_MEMORY) {
             int unused = inputs.stream().mapToInt(Input::message).max().orElseThrow() + 1;
-            inputs.addAll(episodes.searchAfterForgetting(unused, memory));
+            inputs.addAll(searches.searchAfterForgetting(unused, memory));
         }
         return inputs;
     }
 
     /**
-     * Returns random steps. A message is soon known, so the steps move on to higher message numbers during the run.
-     *
-     * @param delays time passes in steps that let these waits overlap
+     * Returns random steps, with waits that let the given delays overlap. A message is soon known, so the steps move on
+     * to higher message numbers. An {@link Input} takes a kind, a peer, a message number and milliseconds.
      */
-    private static List<Input> randomSteps(Draw draw, int length, List<Integer> delays, int first) {
+    private static List<Input> randomSteps(Draw draw, int length, List<Integer> delays, int firstNumber) {
         List<Kind> mix = new ArrayList<>(draw.mix(List.of(
                 Kind.BROADCAST, Kind.GOSSIP, Kind.GOSSIP, Kind.PRUNE, Kind.PRUNE, Kind.GRAFT, Kind.UP, Kind.DOWN)));
         mix.addAll(draw.mix(List.of(Kind.I_HAVE, Kind.I_HAVE, Kind.I_HAVE, Kind.PASS, Kind.PASS, Kind.PASS)));
@@ -55,12 +54,12 @@ final class AwkwardRuns {
         List<Input> inputs = new ArrayList<>();
         while (inputs.size() < length) {
             Kind kind = draw.of(mix);
-            int message = first + inputs.size() / stepsPerMessage + draw.below(3) + (kind == Kind.I_HAVE ? 1 : 0);
+            int message = firstNumber + inputs.size() / stepsPerMessage + draw.below(3) + (kind == Kind.I_HAVE ? 1 : 0);
             boolean rare = draw.oneIn(8);
-            int odd = (kind == Kind.UP || kind == Kind.DOWN) && draw.oneIn(2) ? Member.SELF : History.STRANGER;
+            int nonPeer = (kind == Kind.UP || kind == Kind.DOWN) && draw.oneIn(2) ? Member.SELF : History.STRANGER;
             inputs.add(new Input(
                     kind,
-                    rare ? odd : draw.of(peers),
+                    rare ? nonPeer : draw.of(peers),
                     kind != Kind.I_HAVE_ALL && draw.oneIn(8) ? 0 : message,
                     Math.max(1, draw.of(delays) / draw.of(1, 1, 2, 3))));
         }

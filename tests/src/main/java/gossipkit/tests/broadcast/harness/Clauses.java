@@ -15,12 +15,12 @@ final class Clauses {
 
     /** @param from the peer that sent the new message, or the member itself for a broadcast */
     static String ofNewMessage(Address from, Actions expected, Actions found) {
-        Deliver due = expected.delivered().get(0);
-        Gossip message = new Gossip(due.id(), due.payload());
+        Deliver expectedDelivery = expected.delivered().get(0);
+        Gossip message = new Gossip(expectedDelivery.id(), expectedDelivery.payload());
         List<Address> receivers = found.receivers(Gossip.class);
         if (found.delivered().size() != 1) {
             return found.delivered().isEmpty() ? "B3.delivered" : "B3.nothing-else";
-        } else if (!found.delivered().contains(due)
+        } else if (!found.delivered().contains(expectedDelivery)
                 || !found.messages(Gossip.class).stream().allMatch(message::equals)) {
             return "B3.unchanged";
         } else if (receivers.contains(from) && !from.equals(Member.address(Member.SELF))) {

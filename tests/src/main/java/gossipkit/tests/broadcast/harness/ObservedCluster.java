@@ -28,8 +28,10 @@ public final class ObservedCluster {
     private final Graph graph;
     private final Cluster<BroadcastProtocol> cluster;
     private final Traffic traffic = new Traffic();
+    /** The payloads of all broadcasts so far. */
     private final List<Bytes> said = new ArrayList<>();
-    private String flood;
+
+    private String budgetError;
 
     private ObservedCluster(Graph graph, BroadcastSettings settings) {
         this.graph = graph;
@@ -51,8 +53,8 @@ public final class ObservedCluster {
             graph.links().forEach(link -> BroadcastAdapter.link(observed.cluster, link.one(), link.other()));
             graph.slowDown(observed.cluster);
             script.accept(observed);
-        } catch (BudgetExhausted flood) {
-            observed.flood = flood.getMessage();
+        } catch (BudgetExhausted budgetError) {
+            observed.budgetError = budgetError.getMessage();
         }
         return observed;
     }
@@ -120,6 +122,7 @@ public final class ObservedCluster {
         return measurement(when + ", a message is lost. Missing deliveries", count(lack -> Math.max(0, lack)));
     }
 
+    /** Sums, over all running members and payloads, a function of the expected minus the actual deliveries. */
     private long count(IntUnaryOperator wrong) {
         Map<Bytes, Integer> due = said.stream().collect(Collectors.toMap(payload -> payload, once -> 1, Integer::sum));
         return living().stream()
@@ -156,7 +159,7 @@ public final class ObservedCluster {
 
     /** Fails if a flood ended the run early, because such a run cannot show that something never happens. */
     private Measurement measurement(String what, long value) {
-        demand("F4.comes-to-rest", flood == null, "a cluster that comes to rest", flood);
+        demand("F4.comes-to-rest", budgetError == null, "a cluster that comes to rest", budgetError);
         return Measurement.of(what, value);
     }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Step sequences for {@link AwkwardRuns} that random steps seldom produce. Each tests a member's search for a message
- * that peers have announced but not sent. {@code graftMillis} is the member's graftTimeout.
+ * that peers have announced but not sent. {@code graftMillis} is the member's graftTimeout. An {@link Input} takes a
+ * kind, a peer, a message number and milliseconds.
  */
 record SearchSequences(Draw draw, int graftMillis) {
 
@@ -17,30 +18,27 @@ record SearchSequences(Draw draw, int graftMillis) {
         return List.of(
                 new Input(Kind.I_HAVE, 2, message, 0),
                 new Input(Kind.DOWN, 2, 0, 0),
-                partOfAWait(),
+                passPartOfGraftTimeout(),
                 new Input(Kind.I_HAVE, 3, message, 0),
                 new Input(Kind.I_HAVE, 4, message, 0),
                 new Input(Kind.UP, 2, 0, 0),
-                severalWaits());
+                passThreeGraftTimeouts());
     }
 
     /**
-     * Peers mention a delivered message. The member then forgets it, and gets a new announcement. What the peers said
-     * earlier must not affect the new search.
-     *
-     * @param message a number that no earlier step uses
-     * @param memory the member's maxRemembered
+     * Peers mention a delivered message, whose number no earlier step may use. The member then forgets it, and gets a
+     * new announcement. What the peers said earlier must not affect the new search.
      */
-    List<Input> searchAfterForgetting(int message, int memory) {
-        List<Kind> talk = List.of(Kind.I_HAVE, Kind.GOSSIP, Kind.GRAFT);
+    List<Input> searchAfterForgetting(int message, int maxRemembered) {
+        List<Kind> mentions = List.of(Kind.I_HAVE, Kind.GOSSIP, Kind.GRAFT);
         List<Input> inputs = new ArrayList<>();
         inputs.add(fromAnyPeer(Kind.GOSSIP, message));
         inputs.add(fromAnyPeer(Kind.I_HAVE, message));
-        inputs.addAll(draw.steps(draw.below(3), () -> fromAnyPeer(draw.of(talk), message)));
-        inputs.add(partOfAWait());
-        inputs.addAll(Collections.nCopies(memory, new Input(Kind.BROADCAST, 2, 0, 0)));
+        inputs.addAll(draw.steps(draw.below(3), () -> fromAnyPeer(draw.of(mentions), message)));
+        inputs.add(passPartOfGraftTimeout());
+        inputs.addAll(Collections.nCopies(maxRemembered, new Input(Kind.BROADCAST, 2, 0, 0)));
         inputs.addAll(draw.steps(draw.between(1, 2), () -> fromAnyPeer(Kind.I_HAVE, message)));
-        inputs.add(severalWaits());
+        inputs.add(passThreeGraftTimeouts());
         return inputs;
     }
 
@@ -48,11 +46,11 @@ record SearchSequences(Draw draw, int graftMillis) {
         return new Input(kind, draw.between(2, Input.PEER_MAX), message, 0);
     }
 
-    private Input partOfAWait() {
+    private Input passPartOfGraftTimeout() {
         return new Input(Kind.PASS, 2, 0, graftMillis / draw.between(2, 10));
     }
 
-    private Input severalWaits() {
+    private Input passThreeGraftTimeouts() {
         return new Input(Kind.PASS, 2, 0, 3 * graftMillis);
     }
 }

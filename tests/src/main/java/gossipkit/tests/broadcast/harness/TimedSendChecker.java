@@ -32,7 +32,7 @@ record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, Bro
         }
         waiting.lackingIn(ids, to).ifPresent(id -> {
             String found = text(send, now);
-            notAnnounced(to, "A1.all-ids-together", words.of(id) + " in this IHave too", found);
+            reportMissingIHave(to, "A1.all-ids-together", words.of(id) + " in this IHave too", found);
         });
         if (!waiting.mayComeAt(now)) {
             String delay = settings.announceDelay().toMillis() + " ms (announceDelay)";
@@ -53,22 +53,22 @@ record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, Bro
                     "no Graft " + words.of(id) + ", " + why,
                     text(send, now));
         } else if (!search.mayAskAt(now)) {
-            askedAtWrongTime(id, search, text(send, now), now);
+            reportMistimedGraft(id, search, text(send, now), now);
         }
         if (search != null) {
             expected.asks(send.to(), search, now);
         }
     }
 
-    private void askedAtWrongTime(MessageId id, ExpectedSearch search, String found, long now) {
+    private void reportMistimedGraft(MessageId id, ExpectedSearch search, String found, long now) {
         long began = now - settings.graftTimeout().toMillis();
         if (!search.isFirstWait()) {
-            findings.broken("G2.one-holder-per-wait", request(id, search), found);
+            findings.broken("G2.one-holder-per-wait", describeDueGraft(id, search), found);
         } else if (expected.wasAnnouncedLate(id, began)) {
             String why = "because the IHave at " + began + " ms starts no wait: the message was still remembered then";
             findings.broken("G1.only-missing-messages", "no Graft " + words.of(id) + " yet, " + why, found);
         } else {
-            findings.broken("G1.first-wait", request(id, search), found);
+            findings.broken("G1.first-wait", describeDueGraft(id, search), found);
         }
     }
 
@@ -77,7 +77,7 @@ record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, Bro
             Address peer = Member.address(number);
             ExpectedAnnouncements waiting = expected.announcements();
             waiting.overdue(peer, now)
-                    .ifPresent(id -> notAnnounced(
+                    .ifPresent(id -> reportMissingIHave(
                             peer,
                             waiting.isAnySent() ? "A1.announced-every-time" : "B3.announced-to-lazy-peers",
                             "IHave " + words.of(id) + " to " + name(peer) + " by " + waiting.deadline(peer, id) + " ms",
@@ -85,12 +85,12 @@ record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, Bro
         }
         expected.searches().forEach((id, search) -> {
             if (search.isOverdue(now)) {
-                findings.broken(expected.searchClause(id, search), request(id, search), "no such Graft");
+                findings.broken(expected.searchClause(id, search), describeDueGraft(id, search), "no such Graft");
             }
         });
     }
 
-    private String request(MessageId id, ExpectedSearch search) {
+    private String describeDueGraft(MessageId id, ExpectedSearch search) {
         String when = search.isFirstWait()
                 ? settings.graftTimeout().toMillis() + " ms (graftTimeout) after the IHave"
                 : settings.retryTimeout().toMillis() + " ms (retryTimeout) after the Graft before";
@@ -105,7 +105,7 @@ record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, Bro
         return words.of(Set.of(peer));
     }
 
-    private void notAnnounced(Address peer, String ifLazy, String demanded, String found) {
-        findings.broken(expected.eager().contains(peer) ? "A2" : ifLazy, demanded, found);
+    private void reportMissingIHave(Address peer, String clauseIfLazy, String demanded, String found) {
+        findings.broken(expected.eager().contains(peer) ? "A2" : clauseIfLazy, demanded, found);
     }
 }

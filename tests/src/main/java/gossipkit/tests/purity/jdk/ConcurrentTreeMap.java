@@ -54,7 +54,7 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
         return new ConcurrentTreeMap<>(part, changes);
     }
 
-    private NavigableMap<K, V> changing() {
+    private NavigableMap<K, V> treeForUpdate() {
         changes.incrementAndGet();
         return tree;
     }
@@ -98,12 +98,12 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     @Override
     public V put(K key, V value) {
-        return changing().put(requireNonNull(key), requireNonNull(value));
+        return treeForUpdate().put(requireNonNull(key), requireNonNull(value));
     }
 
     @Override
     public V putIfAbsent(K key, V value) {
-        return changing().putIfAbsent(requireNonNull(key), requireNonNull(value));
+        return treeForUpdate().putIfAbsent(requireNonNull(key), requireNonNull(value));
     }
 
     @Override
@@ -118,17 +118,17 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     @Override
     public V remove(Object key) {
-        return changing().remove(requireNonNull(key));
+        return treeForUpdate().remove(requireNonNull(key));
     }
 
     @Override
     public boolean remove(Object key, Object value) {
-        return changing().remove(requireNonNull(key), value);
+        return treeForUpdate().remove(requireNonNull(key), value);
     }
 
     @Override
     public void clear() {
-        changing().clear();
+        treeForUpdate().clear();
     }
 
     @Override
@@ -153,7 +153,7 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     @Override
     public Entry<K, V> pollFirstEntry() {
-        return changing().pollFirstEntry();
+        return treeForUpdate().pollFirstEntry();
     }
 
     @Override
@@ -168,7 +168,7 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     @Override
     public Entry<K, V> pollLastEntry() {
-        return changing().pollLastEntry();
+        return treeForUpdate().pollLastEntry();
     }
 
     @Override

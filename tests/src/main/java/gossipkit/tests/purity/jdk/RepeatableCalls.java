@@ -27,8 +27,8 @@ public final class RepeatableCalls {
     }
 
     /**
-     * The JDK has no text for a field that is not its own, and prints the number. But first it puts the field into a
-     * static cache, where it would meet the fields of other members.
+     * Appends a custom field as a number, as the JDK does. The JDK would first put the field into a static cache, which
+     * all members share.
      */
     public static DateTimeFormatterBuilder appendText(
             DateTimeFormatterBuilder builder, TemporalField field, TextStyle style) {

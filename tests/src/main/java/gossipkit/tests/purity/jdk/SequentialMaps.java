@@ -13,14 +13,13 @@ public final class SequentialMaps {
     /** A pattern for the names of these operations. The parallelism threshold is their first parameter. */
     public static final String OPERATIONS = "(forEach|search|reduce).*";
 
-    private static final long NEVER = Long.MAX_VALUE;
+    private static final long UNREACHABLE_THRESHOLD = Long.MAX_VALUE;
 
     private SequentialMaps() {}
 
     /**
-     * The bootstrap method for a call of a bulk operation. It replaces the threshold with one that no map reaches.
-     *
-     * @param type the operation's type, with the map as its first parameter
+     * The bootstrap method for a call of a bulk operation, whose {@code type} has the map as its first parameter. It
+     * replaces the parallelism threshold with one that no map reaches.
      */
     public static CallSite link(MethodHandles.Lookup caller, String name, MethodType type)
             throws ReflectiveOperationException {
@@ -29,7 +28,7 @@ public final class SequentialMaps {
         }
         MethodHandle operation =
                 MethodHandles.publicLookup().findVirtual(ConcurrentHashMap.class, name, type.dropParameterTypes(0, 1));
-        MethodHandle sequential = MethodHandles.insertArguments(operation, 1, NEVER);
+        MethodHandle sequential = MethodHandles.insertArguments(operation, 1, UNREACHABLE_THRESHOLD);
         return new ConstantCallSite(MethodHandles.dropArguments(sequential, 1, long.class));
     }
 }

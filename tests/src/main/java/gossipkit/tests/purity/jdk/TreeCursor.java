@@ -17,7 +17,7 @@ final class TreeCursor<K, V> {
 
     private final NavigableMap<K, V> tree;
     private final AtomicLong changes;
-    private Iterator<Map.Entry<K, V>> rest;
+    private Iterator<Map.Entry<K, V>> remaining;
     private long changesSeen;
     private K lastKey;
 
@@ -28,28 +28,28 @@ final class TreeCursor<K, V> {
 
     /** A copy of the next entry, or null at the end. */
     private Map.Entry<K, V> advance() {
-        if (rest == null || changesSeen != changes.get()) {
-            rest = (lastKey == null ? tree : tree.tailMap(lastKey, false))
+        if (remaining == null || changesSeen != changes.get()) {
+            remaining = (lastKey == null ? tree : tree.tailMap(lastKey, false))
                     .entrySet()
                     .iterator();
             changesSeen = changes.get();
         }
-        if (!rest.hasNext()) {
+        if (!remaining.hasNext()) {
             return null;
         }
-        Map.Entry<K, V> entry = rest.next();
+        Map.Entry<K, V> entry = remaining.next();
         lastKey = entry.getKey();
         return Map.entry(lastKey, entry.getValue());
     }
 
-    /** Reads each entry when it is its turn, as a stream of a skip list does. */
-    <T> Spliterator<T> spliterator(Function<Map.Entry<K, V>, T> part) {
+    /** Reads no entry ahead, like the stream of a skip list. */
+    <T> Spliterator<T> spliterator(Function<Map.Entry<K, V>, T> projection) {
         return new Spliterators.AbstractSpliterator<>(Long.MAX_VALUE, CHARACTERISTICS) {
             @Override
             public boolean tryAdvance(Consumer<? super T> action) {
                 Map.Entry<K, V> entry = advance();
                 if (entry != null) {
-                    action.accept(part.apply(entry));
+                    action.accept(projection.apply(entry));
                 }
                 return entry != null;
             }
@@ -57,7 +57,7 @@ final class TreeCursor<K, V> {
     }
 
     /** Reads one entry ahead, as an iterator of a skip list does. */
-    <T> Iterator<T> iterator(Function<Map.Entry<K, V>, T> part) {
+    <T> Iterator<T> iterator(Function<Map.Entry<K, V>, T> projection) {
         return new Iterator<>() {
             private Map.Entry<K, V> ahead = advance();
             private Map.Entry<K, V> returned;
@@ -74,7 +74,7 @@ final class TreeCursor<K, V> {
                 }
                 returned = ahead;
                 ahead = advance();
-                return part.apply(returned);
+                return projection.apply(returned);
             }
 
             @Override

@@ -22,7 +22,6 @@ public record Attack(int size, int faults, int liars, int strangers, String even
         return "when " + event + " (n = " + size + ", f = " + faults + ")";
     }
 
-    /** Runs the script on a new group. */
     public Outcome play() {
         AttackedGroup group = new AttackedGroup(this);
         script.accept(group);

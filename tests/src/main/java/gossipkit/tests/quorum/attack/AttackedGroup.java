@@ -94,7 +94,7 @@ final class AttackedGroup {
         return members.call(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
     }
 
-    /** A broadcast at the limits of the group. It counts only if the member does not refuse it. */
+    /** Broadcasts at or beyond the limits of the group. Deliveries are expected only if the member does not refuse. */
     void offer(int node, Bytes payload) {
         if (!broadcast(node, payload).ofType(Refuse.class).isEmpty()) {
             broadcasts.remove(broadcasts.size() - 1);
@@ -120,7 +120,7 @@ final class AttackedGroup {
         members.tell(from, to, message(kind, origin, payload, shown));
     }
 
-    /** A lie that travels like the messages of honest members. */
+    /** Queues a faulty node's message for the origin's first slot, to arrive among those of honest members. */
     void lieLater(int from, int to, Kind kind, int origin, Bytes payload) {
         members.send(from, to, message(kind, origin, payload, certificate(from, 0)));
     }

@@ -28,15 +28,19 @@ public final class Attacks {
 
     private static final Bytes X = Bytes.utf8("x");
     private static final Bytes Y = Bytes.utf8("y");
+    /** The valid certificate of node4, the liar in a group of four. */
     private static final Certificate GOOD = certificate(4, 0);
 
-    /** Small groups come first, because a report draws the first attack that fails. */
+    /**
+     * Each attack starts with n and f, and a constructor call adds the numbers of liars and strangers. Small groups
+     * come first, because a report shows the first attack that fails.
+     */
     public static final List<Attack> ALL = List.of(
             Attack.of(4, 1, "one member is silent", Attacks::silence),
-            Attack.of(5, 1, "a liar tells two stories", Attacks::twoStories),
-            Attack.of(4, 1, "a liar tells two stories", Attacks::twoStories),
-            Attack.of(4, 1, "a liar votes for one member only", group -> favour(group, 1)),
-            Attack.of(4, 1, "a liar votes for two members only", group -> favour(group, 2)),
+            Attack.of(5, 1, "a liar tells two stories", Attacks::equivocate),
+            Attack.of(4, 1, "a liar tells two stories", Attacks::equivocate),
+            Attack.of(4, 1, "a liar votes for one member only", group -> voteSelectively(group, 1)),
+            Attack.of(4, 1, "a liar votes for two members only", group -> voteSelectively(group, 2)),
             Attack.of(4, 1, "a liar speaks in the slot of node1", Attacks::impersonate),
             Attack.of(4, 1, "a liar votes for 0xff while node1 broadcasts 0xfe", Attacks::voteInBetween),
             Attack.of(4, 1, "a liar repeats its votes", group -> repeatVotes(group, 0, 0, 0)),
@@ -47,10 +51,10 @@ public final class Attacks {
             Attack.of(4, 1, "one member is silent, and four broadcasts overlap", Attacks::overlap),
             Attack.of(4, 1, "a liar shows the certificates of the others", Attacks::borrowCertificates),
             Attack.of(2, 0, "broadcasts follow each other, and old messages arrive again", Attacks::oneAfterAnother),
-            Attack.of(7, 1, "a liar votes for two members only", group -> favour(group, 2)),
-            Attack.of(8, 2, "two liars tell two stories", Attacks::twoStories),
-            Attack.of(7, 2, "two liars vote for two members only", group -> favour(group, 2)),
-            Attack.of(7, 2, "two liars vote for three members only", group -> favour(group, 3)),
+            Attack.of(7, 1, "a liar votes for two members only", group -> voteSelectively(group, 2)),
+            Attack.of(8, 2, "two liars tell two stories", Attacks::equivocate),
+            Attack.of(7, 2, "two liars vote for two members only", group -> voteSelectively(group, 2)),
+            Attack.of(7, 2, "two liars vote for three members only", group -> voteSelectively(group, 3)),
             Attack.of(7, 2, "two liars speak in the slot of node1", Attacks::impersonate));
 
     /** In these runs, nothing may be delivered. */
@@ -73,7 +77,7 @@ public final class Attacks {
             Attack.of(4, 1, "a liar's certificate is revoked during a broadcast", Attacks::revokeMidway),
             Attack.of(5, 1, "a liar tells two stories after a revocation", group -> {
                 group.honest().forEach(node -> group.revoke(node, certificate(group.size(), 1)));
-                twoStories(group);
+                equivocate(group);
             }));
 
     /** The run with task 7. */
@@ -86,7 +90,7 @@ public final class Attacks {
     public static int messagesOfOneBroadcast(int size, int faults) {
         AttackedGroup group = new AttackedGroup(new Attack(size, faults, 0, 0, "nobody lies", Attacks::silence));
         group.broadcast(1, X);
-        group.settle((to, message) -> step(message));
+        group.settle((to, message) -> phaseDelay(message));
         return group.messages();
     }
 
@@ -101,10 +105,10 @@ public final class Attacks {
         group.broadcast(1, Y);
         group.broadcast(1, X);
         group.broadcast(2, X);
-        group.settle((to, message) -> step(message) - message.slot().number());
+        group.settle((to, message) -> phaseDelay(message) - message.slot().number());
     }
 
-    /** In each step, the vote of the liar is the third to arrive. The two payloads look alike if they are read as text. */
+    /** In each phase, the liar's vote is the third to arrive. The two payloads look alike if they are read as text. */
     private static void voteInBetween(AttackedGroup group) {
         Bytes lie = Bytes.parse("ff");
         group.broadcast(1, Bytes.parse("fe"));
@@ -112,14 +116,14 @@ public final class Attacks {
             group.lieLater(group.size(), to, ECHO, 1, lie);
             group.lieLater(group.size(), to, READY, 1, lie);
         });
-        group.settle((to, message) -> step(message)
+        group.settle((to, message) -> phaseDelay(message)
                 + (message.certificate().holder().equals(Nodes.address(3))
                         ? 2
                         : message.payload().equals(lie) ? 1 : 0));
     }
 
     /** A delay that lets all Proposes arrive before the Echoes, and those before the Readies. */
-    private static long step(QuorumMessage message) {
+    private static long phaseDelay(QuorumMessage message) {
         return 10L * message.kind().ordinal();
     }
 
@@ -129,7 +133,7 @@ public final class Attacks {
         group.settle();
     }
 
-    /** The Propose to node3 comes last. By then, node3 has three Echoes, and the others still need its own. */
+    /** The Propose to node3 comes last. By then, node3 has three Echoes, and the others still need its Echo. */
     private static void slowProposes(AttackedGroup group) {
         group.broadcast(1, X);
         group.lie(group.size(), 3, ECHO, 1, X);
@@ -137,23 +141,23 @@ public final class Attacks {
     }
 
     /** The liars tell x to one half of the group and y to the other. Each half receives its own payload first. */
-    private static void twoStories(AttackedGroup group) {
+    private static void equivocate(AttackedGroup group) {
         int origin = group.size();
         long half = group.honest().count() / 2;
-        IntFunction<Bytes> story = node -> node <= half ? X : Y;
+        IntFunction<Bytes> payloadFor = node -> node <= half ? X : Y;
         group.honest().forEach(to -> {
-            group.lie(origin, to, PROPOSE, origin, story.apply(to));
-            group.lie(origin, to, PROPOSE, origin, story.apply(to).equals(X) ? Y : X);
-            group.liars().forEach(liar -> vote(group, liar, to, origin, story.apply(to)));
+            group.lie(origin, to, PROPOSE, origin, payloadFor.apply(to));
+            group.lie(origin, to, PROPOSE, origin, payloadFor.apply(to).equals(X) ? Y : X);
+            group.liars().forEach(liar -> vote(group, liar, to, origin, payloadFor.apply(to)));
         });
-        group.settle((to, message) -> message.payload().equals(story.apply(to)) ? 0 : 1);
+        group.settle((to, message) -> message.payload().equals(payloadFor.apply(to)) ? 0 : 1);
     }
 
     /**
      * The liars let {@code favoured} members get ready, and send their Readies to node1 alone. With f such members
      * nobody may deliver. With f + 1, node1 delivers, and the others have to follow.
      */
-    private static void favour(AttackedGroup group, int favoured) {
+    private static void voteSelectively(AttackedGroup group, int favoured) {
         int origin = group.size();
         int honestEchoes = (group.size() - group.faults()) / 2 + 1;
         IntStream.rangeClosed(1, honestEchoes).forEach(to -> group.lie(origin, to, PROPOSE, origin, X));
@@ -179,7 +183,7 @@ public final class Attacks {
         group.broadcast(1, X);
         group.lie(4, 3, PROPOSE, 4, Y);
         group.revoke(3, GOOD);
-        favour(group, 2);
+        voteSelectively(group, 2);
         group.revoke(1, GOOD);
         group.repeatAll();
         group.settle();

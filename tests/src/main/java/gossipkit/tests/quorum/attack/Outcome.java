@@ -23,14 +23,14 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
     /** How many deliveries of honest members' broadcasts are missing. */
     public long missing() {
         return deliveries.values().stream()
-                .mapToLong(own -> surplus(broadcasts, ofHonestOrigins(own)))
+                .mapToLong(own -> countUnmatched(broadcasts, ofHonestOrigins(own)))
                 .sum();
     }
 
     /** How many deliveries repeat an earlier one, or are of what their honest origin never broadcast. */
     public long unfounded() {
         return deliveries.values().stream()
-                .mapToLong(own -> surplus(ofHonestOrigins(own), broadcasts) + repeatedOfLiars(own))
+                .mapToLong(own -> countUnmatched(ofHonestOrigins(own), broadcasts) + repeatsInLiarSlots(own))
                 .sum();
     }
 
@@ -39,7 +39,6 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
         return all().filter(delivery -> !hasHonestOrigin(delivery)).count();
     }
 
-    /** In how many slots different payloads are delivered. */
     public long splitSlots() {
         return slots().filter(slot -> deliveriesIn(slot).distinct().count() > 1).count();
     }
@@ -56,7 +55,7 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
         return own.stream().filter(this::hasHonestOrigin).map(Broadcast::of).toList();
     }
 
-    private long repeatedOfLiars(List<Deliver> own) {
+    private long repeatsInLiarSlots(List<Deliver> own) {
         List<Slot> slots = own.stream()
                 .filter(delivery -> !hasHonestOrigin(delivery))
                 .map(Deliver::slot)
@@ -68,7 +67,7 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
         return deliveries.containsKey(delivery.slot().origin());
     }
 
-    private static int surplus(List<Broadcast> these, List<Broadcast> others) {
+    private static int countUnmatched(List<Broadcast> these, List<Broadcast> others) {
         List<Broadcast> left = new ArrayList<>(these);
         others.forEach(left::remove);
         return left.size();

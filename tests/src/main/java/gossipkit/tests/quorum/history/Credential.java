@@ -33,7 +33,6 @@ public enum Credential {
     ANCIENT,
     /** Signed with another key. This and all later constants break rule A2. */
     FORGED,
-    /** With an empty signature. */
     UNSIGNED,
     /** {@link #USUAL}, altered to a later expiry. */
     EXTENDED,
@@ -70,8 +69,8 @@ public enum Credential {
         return Stream.of(values()).filter(one -> one.compareTo(FORGED) >= 0).toList();
     }
 
-    /** Returns the simpler credentials to try instead when a failing history is shrunk. */
-    List<Credential> tamer() {
+    /** The credentials to try instead when a failing history is shrunk. */
+    List<Credential> simpler() {
         return Stream.of(USUAL, SECOND, EXPIRED, FORGED, OTHER_GROUP, OTHER_HOLDER)
                 .filter(tame -> tame.compareTo(this) < 0)
                 .toList();

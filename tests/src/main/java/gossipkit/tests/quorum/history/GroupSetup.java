@@ -40,10 +40,10 @@ final class GroupSetup {
             .toList();
 
     private static final int HASH_FACTOR = 31;
-    private static final int STRANGER_SERIALS = 500;
+    private static final int STRANGER_SERIAL_BASE = 500;
 
     private final List<Move> moves;
-    private final List<Address> byNumber;
+    private final List<Address> addresses;
     private final Group group;
     private final Certificate own;
 
@@ -51,12 +51,12 @@ final class GroupSetup {
         this.moves = moves;
         Size size = setting(Size.class).orElse(Size.USUAL);
         Optional<Integer> awkward = setting(AwkwardAddresses.class).map(AwkwardAddresses::first);
-        byNumber = IntStream.rangeClosed(1, size.members())
+        addresses = IntStream.rangeClosed(1, size.members())
                 .mapToObj(node -> awkward.isPresent() && node <= AWKWARD_ADDRESSES.size()
                         ? AWKWARD_ADDRESSES.get((awkward.get() + node - 1) % AWKWARD_ADDRESSES.size())
                         : Nodes.address(node))
                 .toList();
-        List<Address> members = new ArrayList<>(byNumber);
+        List<Address> members = new ArrayList<>(addresses);
         Collections.rotate(
                 members, setting(Rotation.class).map(Rotation::places).orElse(0));
         group = new Group(
@@ -85,11 +85,11 @@ final class GroupSetup {
 
     /** Wraps a member's number into the range from 1 to the group size. A stranger's negative number stays. */
     int node(int who) {
-        return who < 0 ? who : Math.floorMod(who - 1, byNumber.size()) + 1;
+        return who < 0 ? who : Math.floorMod(who - 1, addresses.size()) + 1;
     }
 
     Address address(int who) {
-        Address last = byNumber.get(byNumber.size() - 1);
+        Address last = addresses.get(addresses.size() - 1);
         int end = last.host().length() - 1;
         return switch (who) {
             case Move.MALLORY -> new Address("mallory", last.port());
@@ -98,12 +98,12 @@ final class GroupSetup {
                 new Address(
                         last.host().substring(0, end) + (char) (last.host().charAt(end) - 1),
                         last.port() + HASH_FACTOR);
-            default -> byNumber.get(node(who) - 1);
+            default -> addresses.get(node(who) - 1);
         };
     }
 
     Certificate usualCertificate(int who) {
-        long serial = who < 0 ? STRANGER_SERIALS - who : node(who);
+        long serial = who < 0 ? STRANGER_SERIAL_BASE - who : node(who);
         return Certificates.issue(group.name(), address(who), serial, Certificates.USUAL_EXPIRY);
     }
 

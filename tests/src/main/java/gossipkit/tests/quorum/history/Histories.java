@@ -24,35 +24,36 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** The number of histories. Random histories fill what the targeted and the large ones leave over. */
     public static final int COUNT = 216;
 
-    private static final int BROADCASTS = 8;
-    private static final List<Function<Draw, List<Move>>> PLANS = plans();
+    private static final int BROADCAST_HISTORIES = 8;
+    private static final List<Function<Draw, List<Move>>> GENERATORS = generators();
 
-    private static List<Function<Draw, List<Move>>> plans() {
-        List<Function<Draw, List<Move>>> directed = new ArrayList<>();
-        directed.addAll(Collections.nCopies(BROADCASTS, RandomHistory::ofBroadcasts));
-        ThresholdHistories.EXTREMES.forEach(change -> directed.add(draw -> ThresholdHistories.extreme(draw, change)));
-        for (MessageVariation twist : MessageVariation.ALL) {
+    private static List<Function<Draw, List<Move>>> generators() {
+        List<Function<Draw, List<Move>>> targeted = new ArrayList<>();
+        targeted.addAll(Collections.nCopies(BROADCAST_HISTORIES, RandomHistory::ofBroadcasts));
+        ThresholdHistories.EXTREMES.forEach(change -> targeted.add(draw -> ThresholdHistories.extreme(draw, change)));
+        for (MessageVariation variation : MessageVariation.ALL) {
             // The first tasks need histories without Readies, which a learner cannot handle yet.
-            directed.add(draw -> ThresholdHistories.twistedLate(draw, Math.max(twist.task(), Task.DELIVER), twist));
-            directed.add(draw -> twist.task() < Task.DELIVER
-                    ? ThresholdHistories.twistedLate(draw, Task.READY, twist)
-                    : ThresholdHistories.twistedEarly(draw, twist.task(), twist));
+            targeted.add(
+                    draw -> ThresholdHistories.variedLate(draw, Math.max(variation.task(), Task.DELIVER), variation));
+            targeted.add(draw -> variation.task() < Task.DELIVER
+                    ? ThresholdHistories.variedLate(draw, Task.READY, variation)
+                    : ThresholdHistories.variedEarly(draw, variation.task(), variation));
         }
-        directed.addAll(Collections.nCopies(2, RandomHistory::ofRivalStories));
-        List<Function<Draw, List<Move>>> plans = new ArrayList<>(directed);
-        int random = COUNT - directed.size() - LargeHistories.ALL.size();
-        for (int done = 0; done < random; done++) {
-            int task = Task.ECHO + done * (Task.FLOOD - Task.PROPOSE) / random;
-            plans.add(draw -> RandomHistory.upTo(task, draw));
+        targeted.addAll(Collections.nCopies(2, RandomHistory::ofRivalPayloads));
+        List<Function<Draw, List<Move>>> generators = new ArrayList<>(targeted);
+        int randomCount = COUNT - targeted.size() - LargeHistories.ALL.size();
+        for (int done = 0; done < randomCount; done++) {
+            int task = Task.ECHO + done * (Task.FLOOD - Task.PROPOSE) / randomCount;
+            generators.add(draw -> RandomHistory.upTo(task, draw));
         }
-        LargeHistories.ALL.forEach(moves -> plans.add(draw -> moves));
-        return plans;
+        LargeHistories.ALL.forEach(moves -> generators.add(draw -> moves));
+        return generators;
     }
 
     @Override
     public Arbitrary<List<Move>> get() {
         return Scripts.of(
-                "quorum history", draw -> PLANS.get(draw.number() % COUNT).apply(draw));
+                "quorum history", draw -> GENERATORS.get(draw.number() % COUNT).apply(draw));
     }
 
     /** Histories for {@link Trial#demandRobustness}. They have no revocation, because a long cannot be null. */

@@ -23,15 +23,15 @@ import java.util.stream.IntStream;
 /** Fixed "quorum" histories that exceed common built-in caps, or use look-alike values. Few moves shrink quickly. */
 final class LargeHistories {
 
-    private static final int THOUSAND = Collections.max(Awkward.SIZES);
-    private static final Move HIGH_LIMIT = new MaxBroadcasts(2 * THOUSAND);
+    private static final int MAX_SIZE = Collections.max(Awkward.SIZES);
+    private static final Move HIGH_LIMIT = new MaxBroadcasts(2 * MAX_SIZE);
 
     static final List<List<Move>> ALL = List.of(
             similarPayloads(),
             similarAddresses(),
             manyBroadcasts(),
             manyMembers(),
-            muchJunk(),
+            manyInvalidMessages(),
             manyRevocations(),
             largePayloads(),
             highNumbers(),
@@ -79,7 +79,7 @@ final class LargeHistories {
                 new Series(broadcast(Payload.X), Each.NUMBER, Awkward.MANY + 2));
     }
 
-    /** Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members echo 66 different payloads. */
+    /** With 390 members, rule Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members echo 66 payloads. */
     private static List<Move> manyMembers() {
         return List.of(
                 new Size(390, 129),
@@ -89,7 +89,7 @@ final class LargeHistories {
     }
 
     /** After many invalid messages, the valid messages of their sender must still count. */
-    private static List<Move> muchJunk() {
+    private static List<Move> manyInvalidMessages() {
         return List.of(
                 echo(2).showing(Credential.FORGED).inEach(130),
                 echo(2).numbered(History.USUAL_MAX_BROADCASTS).inEach(130),
@@ -100,7 +100,7 @@ final class LargeHistories {
     private static List<Move> manyRevocations() {
         return List.of(
                 revoke(2),
-                new Series(new Revocation(1, 2, Credential.USUAL, 10_000), Each.NUMBER, THOUSAND),
+                new Series(new Revocation(1, 2, Credential.USUAL, 10_000), Each.NUMBER, MAX_SIZE),
                 revoke(3),
                 propose(2),
                 propose(3),
@@ -150,10 +150,10 @@ final class LargeHistories {
     /** node2 votes in many slots. The slots from before, and those of the flood, must keep their votes. */
     private static List<Move> manyOpenSlots() {
         List<Move> moves = new ArrayList<>(List.of(HIGH_LIMIT, propose(2), echo(3), echo(4), ready(3).numbered(1)));
-        moves.add(ready(2).numbered(2).inEach(THOUSAND));
+        moves.add(ready(2).numbered(2).inEach(MAX_SIZE));
         moves.addAll(
-                List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(THOUSAND + 2)));
-        IntStream.of(2, 3, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(3).numbered(number)));
+                List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(MAX_SIZE + 2)));
+        IntStream.of(2, 3, 100, MAX_SIZE / 2, MAX_SIZE + 1).forEach(number -> moves.add(ready(3).numbered(number)));
         return moves;
     }
 
@@ -161,11 +161,11 @@ final class LargeHistories {
     private static List<Move> manyDeliveredSlots() {
         List<Move> moves = new ArrayList<>(List.of(HIGH_LIMIT, new Size(1, 0), propose(1), ready(1)));
         moves.addAll(List.of(
-                ready(1).numbered(2).inEach(THOUSAND),
+                ready(1).numbered(2).inEach(MAX_SIZE),
                 propose(1),
                 echo(1),
                 propose(1).numbered(1)));
-        IntStream.of(0, 1, 2, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(1).numbered(number)));
+        IntStream.of(0, 1, 2, 100, MAX_SIZE / 2, MAX_SIZE + 1).forEach(number -> moves.add(ready(1).numbered(number)));
         return moves;
     }
 }

@@ -77,15 +77,17 @@ public record Message(Kind kind, int sender, int to, int origin, long number, Pa
 
     @Override
     public List<Move> simpler() {
-        return changes().stream().<Move>map(change -> change.apply(this)).toList();
+        return simplifications().stream()
+                .<Move>map(change -> change.apply(this))
+                .toList();
     }
 
     /** Shrinking changes all matching messages at once, because votes add up only while they stay alike. */
     @Override
     public List<UnaryOperator<Move>> tamings() {
         List<UnaryOperator<Move>> all = new ArrayList<>();
-        changes().forEach(change -> all.add(move -> move.changing(change)));
-        // A higher number would mean another member in a smaller group.
+        simplifications().forEach(change -> all.add(move -> move.changing(change)));
+        // Also tries member numbers up to 4, which mean the same member after the group has shrunk.
         IntStream.of(sender, origin)
                 .filter(member -> member > Size.USUAL.members())
                 .forEach(member -> IntStream.of(2, 3, 4, 1)
@@ -93,10 +95,10 @@ public record Message(Kind kind, int sender, int to, int origin, long number, Pa
         return all;
     }
 
-    private List<UnaryOperator<Message>> changes() {
+    private List<UnaryOperator<Message>> simplifications() {
         List<UnaryOperator<Message>> all = new ArrayList<>();
-        credential.tamer().forEach(tame -> all.add(one -> one.credential == credential ? one.showing(tame) : one));
-        payload.tamer().forEach(tame -> all.add(one -> one.payload == payload ? one.saying(tame) : one));
+        credential.simpler().forEach(tame -> all.add(one -> one.credential == credential ? one.showing(tame) : one));
+        payload.simpler().forEach(tame -> all.add(one -> one.payload == payload ? one.saying(tame) : one));
         LongStream.of(0, 1, 2, number < 0 ? -1 : History.USUAL_MAX_BROADCASTS, number / 2)
                 .filter(tame -> number < 0 ? tame > number : tame < number)
                 .forEach(tame -> all.add(one -> one.number == number ? one.numbered(tame) : one));

@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 
 /**
  * Replaces one ordinary message of a "quorum" history with moves that provoke a bug, such as a duplicate or a forgery.
- * The model supplies the expected results. To catch a new kind of bug, add a twist: it is then played with each kind of
- * message, at each threshold, and in random histories.
+ * The model supplies the expected results. To catch a new kind of bug, add a variation: it is then played with each
+ * kind of message, at each threshold, and in random histories.
  *
- * @param task the first task that the twist needs
+ * @param task the first task that the variation needs
  * @param moves returns the replacement: equally many moves for every message, of which the last is a message
  */
 record MessageVariation(int task, Function<Message, List<Move>> moves) {
 
-    /** In task order. If two twists find the same bug, the one that names the rule more precisely comes first. */
+    /** In task order. Of two variations that find the same bug, the one that names the rule better comes first. */
     static final List<MessageVariation> ALL = Stream.of(counting(), admitting(), lapsing(), flooding())
             .flatMap(List::stream)
             .toList();
@@ -40,45 +40,44 @@ record MessageVariation(int task, Function<Message, List<Move>> moves) {
         return List.of(
                 new MessageVariation(Task.ECHO, plain -> List.of(plain, plain)),
                 new MessageVariation(Task.ECHO, plain -> List.of(previous(plain), plain)),
-                new MessageVariation(Task.ECHO, plain -> List.of(otherStory(next(plain)), plain)),
-                new MessageVariation(Task.ECHO, plain -> List.of(otherStory(plain), plain)),
-                new MessageVariation(Task.ECHO, plain -> List.of(otherStory(previous(plain)), plain)),
+                new MessageVariation(Task.ECHO, plain -> List.of(rival(next(plain)), plain)),
+                new MessageVariation(Task.ECHO, plain -> List.of(rival(plain), plain)),
+                new MessageVariation(Task.ECHO, plain -> List.of(rival(previous(plain)), plain)),
                 new MessageVariation(Task.ECHO, plain -> List.of(elsewhere(plain), plain)),
-                new MessageVariation(
-                        Task.ECHO, plain -> List.of(elsewhere(plain), otherStory(elsewhere(plain)), plain)),
+                new MessageVariation(Task.ECHO, plain -> List.of(elsewhere(plain), rival(elsewhere(plain)), plain)),
                 new MessageVariation(
                         Task.DELIVER,
-                        plain -> List.of(otherVote(elsewhere(plain)), otherStory(otherVote(elsewhere(plain))), plain)),
+                        plain -> List.of(otherVote(elsewhere(plain)), rival(otherVote(elsewhere(plain))), plain)),
                 new MessageVariation(Task.ECHO, plain -> List.of(plain.of(plain.origin() + 1), plain)),
                 new MessageVariation(Task.ECHO, plain -> List.of(plain.showing(ENDLESS))),
                 new MessageVariation(Task.READY, plain -> List.of(proposal(plain), plain)),
-                new MessageVariation(Task.READY, plain -> List.of(otherStory(proposal(plain)), plain)),
-                new MessageVariation(Task.READY, plain -> List.of(proposal(plain), otherStory(proposal(plain)), plain)),
-                new MessageVariation(Task.READY, plain -> List.of(plain, otherStory(proposal(plain)))),
+                new MessageVariation(Task.READY, plain -> List.of(rival(proposal(plain)), plain)),
+                new MessageVariation(Task.READY, plain -> List.of(proposal(plain), rival(proposal(plain)), plain)),
+                new MessageVariation(Task.READY, plain -> List.of(plain, rival(proposal(plain)))),
                 new MessageVariation(Task.DELIVER, plain -> List.of(otherVote(plain), plain)),
-                new MessageVariation(Task.DELIVER, plain -> List.of(otherStory(otherVote(plain)), plain)));
+                new MessageVariation(Task.DELIVER, plain -> List.of(rival(otherVote(plain)), plain)));
     }
 
     /** Each invalid message comes twice, because a subject may fill a cache before it has verified the message. */
     private static List<MessageVariation> admitting() {
-        List<MessageVariation> twists = new ArrayList<>();
+        List<MessageVariation> variations = new ArrayList<>();
         for (int stranger : List.of(Move.MALLORY, Move.NEIGHBOUR, Move.LOOKALIKE)) {
-            twists.add(new MessageVariation(
+            variations.add(new MessageVariation(
                     Task.ADMIT, plain -> List.of(plain.from(stranger), plain.from(stranger), plain)));
         }
         for (Credential bad : Credential.bad()) {
-            twists.add(
+            variations.add(
                     new MessageVariation(Task.ADMIT, plain -> List.of(plain.showing(bad), plain.showing(bad), plain)));
         }
-        twists.add(new MessageVariation(
+        variations.add(new MessageVariation(
                 Task.ADMIT, plain -> List.of(plain.from(Move.MALLORY).showing(Credential.ORIGINS), plain)));
-        twists.add(new MessageVariation(
+        variations.add(new MessageVariation(
                 Task.ADMIT, plain -> List.of(previous(plain).showing(SECOND), plain.showing(SECOND))));
-        twists.add(new MessageVariation(
+        variations.add(new MessageVariation(
                 Task.ADMIT, plain -> List.of(elsewhere(plain).showing(SECOND), plain, plain.showing(SECOND))));
-        twists.add(new MessageVariation(
+        variations.add(new MessageVariation(
                 Task.ADMIT, plain -> List.of(previous(plain).showing(Credential.FORGED), plain)));
-        return twists;
+        return variations;
     }
 
     private static List<MessageVariation> lapsing() {
@@ -158,7 +157,8 @@ record MessageVariation(int task, Function<Message, List<Move>> moves) {
         return plain.numbered(plain.number() ^ (History.LOW_NUMBER_MAX + 1) / 2);
     }
 
-    private static Message otherStory(Message plain) {
+    /** Returns the message with a look-alike payload. */
+    private static Message rival(Message plain) {
         return plain.saying(plain.payload().twin());
     }
 

@@ -25,7 +25,7 @@ public enum Moment {
     }
 
     /** Whether shrinking may replace the other moment with this one: the other is later, or needs nanoseconds. */
-    boolean isTamerThan(Moment other) {
+    boolean isSimplerThan(Moment other) {
         return other.compareTo(ONE_MINUTE) < 0 || compareTo(other) < 0;
     }
 

@@ -25,12 +25,11 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
     /** A stranger whose address has the hash code of the last member's. */
     int LOOKALIKE = -3;
 
-    /** The application broadcasts. */
     record Broadcasting(int at, Payload payload) implements Move {
 
         @Override
         public List<Move> simpler() {
-            return payload.tamer().stream()
+            return payload.simpler().stream()
                     .<Move>map(tame -> new Broadcasting(at, tame))
                     .toList();
         }
@@ -73,7 +72,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         @Override
         public List<Move> simpler() {
             return Stream.of(Moment.ONE_MINUTE, Moment.FOUR_WEEKS)
-                    .filter(tame -> tame.isTamerThan(until))
+                    .filter(tame -> tame.isSimplerThan(until))
                     .<Move>map(tame -> new Waiting(at, tame))
                     .toList();
         }
@@ -132,7 +131,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         return broadcast(Payload.X).saying(payload);
     }
 
-    // The next three take a long, so that those of Message win where a check imports all methods of both types.
+    // The next three take a long, so that javac prefers Message's int overloads if a check imports both.
 
     @Deprecated(since = "1.2.0")
     static Move propose(long origin) {

@@ -73,7 +73,7 @@ public enum Payload {
     }
 
     /** Returns the simpler payloads to try when a failing history is shrunk, the simplest first. */
-    List<Payload> tamer() {
+    List<Payload> simpler() {
         return List.of(X, Y, Z, TOO_LARGE).stream()
                 .filter(tame -> tame.compareTo(this) < 0)
                 .toList();

@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Generates "quorum" histories: a few broadcasts in any order, with rival payloads and random {@link MessageVariation}s. */
+/** Generates "quorum" histories: a few broadcasts in any order, with rival payloads and {@link MessageVariation}s. */
 final class RandomHistory {
 
     private static final List<Size> GROUPS = List.of(
@@ -35,7 +35,7 @@ final class RandomHistory {
             new Size(8, 2),
             new Size(7, 1));
 
-    private static final List<Payload> PROPOSED =
+    private static final List<Payload> EDGE_PAYLOADS =
             List.of(Payload.FULL, Payload.TOO_LARGE, Payload.TOO_LARGE_IN_BYTES, Payload.FAR_TOO_LARGE, Payload.EMPTY);
 
     private RandomHistory() {}
@@ -60,7 +60,7 @@ final class RandomHistory {
         List<Move> moves = settings(draw);
         moves.add(new MaxBroadcasts(List.of(3, 1, Integer.MAX_VALUE, 5).get(draw.number() % 4)));
         moves.add(new MaxPayload(List.of(8, 1, 130, Integer.MAX_VALUE, 2).get(draw.number() % 5)));
-        draw.shuffled(PROPOSED.size()).forEach(index -> moves.add(broadcast(PROPOSED.get(index))));
+        draw.shuffled(EDGE_PAYLOADS.size()).forEach(index -> moves.add(broadcast(EDGE_PAYLOADS.get(index))));
         for (int twice = 0; twice < 3; twice++) {
             moves.addAll(Collections.nCopies(2, broadcast(Payload.SMALL.get(draw.below(Payload.SMALL.size())))));
         }
@@ -68,7 +68,7 @@ final class RandomHistory {
     }
 
     /** More liars than the group allows: in each slot, whole quorums vote for different payloads. */
-    static List<Move> ofRivalStories(Draw draw) {
+    static List<Move> ofRivalPayloads(Draw draw) {
         int members = draw.number() % 2 == 0 ? 7 : 10;
         List<Move> moves = new ArrayList<>(List.of(new Size(members, 1)));
         moves.addAll(appearance(draw));
@@ -106,16 +106,17 @@ final class RandomHistory {
             moves.add(new MaxBroadcasts(draw.of(1, 2, 3)));
             moves.add(new MaxPayload(draw.of(1, 2, 6)));
         }
-        List<MessageVariation> twists = MessageVariation.ALL.stream()
-                .filter(twist -> twist.task() <= task)
+        List<MessageVariation> variations = MessageVariation.ALL.stream()
+                .filter(variation -> variation.task() <= task)
                 .toList();
-        List<MessageVariation> own =
-                twists.stream().filter(twist -> twist.task() == task).toList();
+        List<MessageVariation> own = variations.stream()
+                .filter(variation -> variation.task() == task)
+                .toList();
         List<Message> messages = messages(task, draw, members);
         for (Message plain : messages) {
             moves.addAll(
                     draw.oneIn(4)
-                            ? draw.of(draw.oneIn(2) ? own : twists).moves().apply(plain)
+                            ? draw.of(draw.oneIn(2) ? own : variations).moves().apply(plain)
                             : List.of(plain));
             if (draw.oneIn(12)) {
                 moves.add(broadcast(plain.payload()));
@@ -127,23 +128,26 @@ final class RandomHistory {
         return moves;
     }
 
+    /**
+     * Returns the Proposes and votes of a few slots, as far as the task handles them: in order, reversed or shuffled.
+     */
     private static List<Message> messages(int task, Draw draw, int members) {
         List<Message> all = new ArrayList<>();
-        Payload story = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
+        Payload proposed = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
         int origin = draw.between(1, members) + members;
         int slots = task == Task.ECHO ? 4 : members > 5 ? 1 : 2;
         for (int slot = 0; slot < slots; slot++) {
             Message first =
-                    propose(origin + draw.below(2)).numbered(draw.below(3)).saying(story);
-            all.add(draw.oneIn(3) ? first.saying(story.twin()) : first);
+                    propose(origin + draw.below(2)).numbered(draw.below(3)).saying(proposed);
+            all.add(draw.oneIn(3) ? first.saying(proposed.twin()) : first);
             for (Kind kind : List.of(Kind.ECHO, Kind.READY).subList(0, Math.min(2, task - Task.ECHO))) {
                 // In some rounds all vote for the rival payload, and in some the members are divided.
-                Payload usual = draw.oneIn(4) ? story.twin() : story;
-                int oddOneIn = draw.of(2, 5, 1_000);
+                Payload usual = draw.oneIn(4) ? proposed.twin() : proposed;
+                int dissentOneIn = draw.of(2, 5, 1_000);
                 for (int voter : draw.shuffled(members)) {
                     all.add(first.as(kind)
                             .from(members + 1 + voter)
-                            .saying(draw.oneIn(oddOneIn) ? usual.twin() : usual));
+                            .saying(draw.oneIn(dissentOneIn) ? usual.twin() : usual));
                 }
             }
         }

@@ -8,6 +8,7 @@ public record Row(String type, int who, int to, int origin, long number, int pay
     /** Marks the next move as the first of a {@link Series}. Only converted rows contain this move. */
     record Repeat(Series.Each each, int times) implements Move {}
 
+    /** Converts this row. A negative payload number counts through the payloads after {@link Payload#SMALL}. */
     Move move() {
         int value = (int) number;
         Payload said = Payload.values()[payload >= 0 ? payload : Payload.SMALL.size() - 1 - payload];

@@ -56,7 +56,6 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The list of members is rotated. */
     record Rotation(int places) implements Setting {
 
         @Override

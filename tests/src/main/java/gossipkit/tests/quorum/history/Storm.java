@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 
 /**
  * Runs a whole "quorum" group of the subject. The last f members are faulty: they lie as the moves say, or their
- * certificates lapse. The others are sound. A move that would make a sound member faulty is skipped, so that a storm
- * can be shrunk.
+ * certificates lapse (expire or are revoked). The others are called sound. A move that would make a sound member faulty
+ * is skipped, so that a failing run can be shrunk.
  */
 public final class Storm {
 
@@ -43,9 +43,9 @@ public final class Storm {
 
     private final GroupSetup setup;
     private final int size;
-    private final int sound;
+    private final int soundCount;
     /** The number of members that run the subject: the sound ones, and those whose certificates lapse. */
-    private final int running;
+    private final int runningCount;
 
     private final ManualGroup<Quorum> members;
     private final Map<Slot, Bytes> proposed = new LinkedHashMap<>();
@@ -53,9 +53,10 @@ public final class Storm {
     private Storm(List<Move> moves) {
         setup = new GroupSetup(moves);
         size = setup.group().members().size();
-        sound = size - setup.group().faults();
-        running = Math.min(
-                size, sound + setup.setting(Lapsing.class).map(Lapsing::members).orElse(0));
+        soundCount = size - setup.group().faults();
+        runningCount = Math.min(
+                size,
+                soundCount + setup.setting(Lapsing.class).map(Lapsing::members).orElse(0));
         int all = moves.stream().anyMatch(move -> move instanceof Message lie && lie.sender() == Move.MALLORY)
                 ? size + 1
                 : size;
@@ -63,20 +64,17 @@ public final class Storm {
         members = new ManualGroup<>(
                 protocol.withSettings(protocol.settings() + roles(all)),
                 all,
-                Roles.honest().played(IntStream.rangeClosed(running + 1, all).toArray()));
+                Roles.honest()
+                        .played(IntStream.rangeClosed(runningCount + 1, all).toArray()));
     }
 
-    /**
-     * Plays the moves, lets all messages arrive, and fails if one of the given rules of G1 to G4 is broken.
-     *
-     * @param rules in the order in which they are checked
-     */
+    /** Plays the moves, lets all messages arrive, and checks the given rules (of G1 to G4) in the given order. */
     public static void demand(List<Move> moves, String... rules) {
         Storm storm = new Storm(moves);
         moves.forEach(storm::play);
         storm.members.deliverAll("G3.comes-to-rest", MESSAGES_MAX);
         Map<String, List<Deliver>> deliveries = new LinkedHashMap<>();
-        for (int node = 1; node <= storm.sound; node++) {
+        for (int node = 1; node <= storm.soundCount; node++) {
             deliveries.put(Nodes.name(node), storm.members.told(node).ofType(Deliver.class));
         }
         new StormDeliveries(deliveries, storm.proposed).demand(rules);
@@ -86,14 +84,14 @@ public final class Storm {
     }
 
     private String roles(int all) {
-        return QuorumWords.role("lapsing", IntStream.rangeClosed(sound + 1, running))
-                + QuorumWords.role("liars", IntStream.rangeClosed(running + 1, size))
+        return QuorumWords.role("lapsing", IntStream.rangeClosed(soundCount + 1, runningCount))
+                + QuorumWords.role("liars", IntStream.rangeClosed(runningCount + 1, size))
                 + QuorumWords.role("stranger", IntStream.rangeClosed(size + 1, all));
     }
 
     private Certificate certificateOf(Address member) {
         int node = setup.group().members().indexOf(member) + 1;
-        return (node > sound ? Credential.SHORT : Credential.USUAL).of(setup, node, node);
+        return (node > soundCount ? Credential.SHORT : Credential.USUAL).of(setup, node, node);
     }
 
     private void play(Move move) {
@@ -115,7 +113,7 @@ public final class Storm {
 
     /** @param who the sender of a message, or the holder of a revoked certificate */
     private void call(Move move, int at, int who) {
-        if (at > running) {
+        if (at > runningCount) {
             return;
         }
         Call call = setup.call(move).orElseThrow();
@@ -123,9 +121,9 @@ public final class Storm {
             propose(at, broadcast);
         } else if (call instanceof Arrival lie && who == Move.MALLORY) {
             members.tell(size + 1, at, fromStranger(lie.message()));
-        } else if (call instanceof Arrival lie && who > running) {
+        } else if (call instanceof Arrival lie && who > runningCount) {
             members.tell(who, at, lie.message());
-        } else if (call instanceof Revoke revoke && who > sound) {
+        } else if (call instanceof Revoke revoke && who > soundCount) {
             members.run(at, "revoke(" + revoke.serial() + ")", member -> member.revoke(revoke.serial()));
         } else if (call instanceof Wait wait
                 && wait.until().isAfter(members.clock(at).instant())) {
@@ -137,7 +135,7 @@ public final class Storm {
         List<QuorumMessage> sent = members.call(at, QuorumWords.text(call), member -> member.broadcast(call.payload()))
                 .messages(QuorumMessage.class);
         Demands.demand("B1.a-propose", !sent.isEmpty(), "a Propose from " + QuorumWords.text(call), "no message");
-        if (at <= sound) {
+        if (at <= soundCount) {
             proposed.putIfAbsent(sent.get(0).slot(), call.payload());
         }
     }

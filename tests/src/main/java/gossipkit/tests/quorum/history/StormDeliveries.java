@@ -15,10 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks rules G1 to G4 of "quorum" at the end of a {@link Storm}. They apply to sound (non-faulty) members.
- *
- * @param deliveries what each sound member has delivered, by its name
- * @param proposed what the sound members have broadcast
+ * Checks rules G1 to G4 of "quorum" at the end of a {@link Storm}. It compares what each sound (non-faulty) member, by
+ * name, has delivered with what the sound members have proposed.
  */
 record StormDeliveries(Map<String, List<Deliver>> deliveries, Map<Slot, Bytes> proposed) {
 
@@ -33,23 +31,24 @@ record StormDeliveries(Map<String, List<Deliver>> deliveries, Map<Slot, Bytes> p
     }
 
     private void demand(String rule, Slot slot) {
-        List<List<Bytes>> each = deliveries.keySet().stream()
+        List<List<Bytes>> perMember = deliveries.keySet().stream()
                 .map(member -> delivered(member, slot))
                 .toList();
-        List<Bytes> payloads = each.stream().flatMap(List::stream).distinct().toList();
-        Bytes truth = proposed.get(slot);
+        List<Bytes> payloads =
+                perMember.stream().flatMap(List::stream).distinct().toList();
+        Bytes sent = proposed.get(slot);
         boolean soundOrigin = deliveries.containsKey(QuorumWords.name(slot.origin()));
-        boolean some = each.stream().anyMatch(List::isEmpty);
+        boolean missing = perMember.stream().anyMatch(List::isEmpty);
         switch (rule) {
             case "G1" -> {
-                boolean repeated = each.stream().anyMatch(all -> all.size() > 1);
-                boolean invented = soundOrigin && payloads.stream().anyMatch(one -> !one.equals(truth));
+                boolean repeated = perMember.stream().anyMatch(all -> all.size() > 1);
+                boolean invented = soundOrigin && payloads.stream().anyMatch(one -> !one.equals(sent));
                 forbid("G1.no-duplication", repeated, "at most one delivery at each member", slot);
                 forbid("G1.integrity", invented, "no delivery of what the origin did not broadcast", slot);
             }
             case "G2" -> forbid("G2", payloads.size() > 1, "the same payload at all sound members", slot);
-            case "G3" -> forbid("G3.validity", truth != null && some, "a delivery at all sound members", slot);
-            default -> forbid("G4", some && !payloads.isEmpty(), "a delivery at all sound members or at none", slot);
+            case "G3" -> forbid("G3.validity", sent != null && missing, "a delivery at all sound members", slot);
+            default -> forbid("G4", missing && !payloads.isEmpty(), "a delivery at all sound members or at none", slot);
         }
     }
 

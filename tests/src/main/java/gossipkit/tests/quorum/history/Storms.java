@@ -28,7 +28,7 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of("quorum storm", Storms::any);
+        return Scripts.of("quorum storm", Storms::randomStorm);
     }
 
     /** The last member is the origin. All liars tell x to one half of the others, and y to the rest. */
@@ -49,7 +49,7 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    private static List<Move> any(Draw draw) {
+    private static List<Move> randomStorm(Draw draw) {
         Size group = GROUPS.get(draw.number() % GROUPS.size());
         int members = group.members();
         int sound = members - group.faults();
@@ -95,14 +95,14 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
         List<Move> moves = new ArrayList<>();
         int deceived = draw.between(0, receivers / 2);
         for (int to = 1; to <= receivers; to++) {
-            Payload story = to <= deceived ? first.payload().twin() : first.payload();
+            Payload told = to <= deceived ? first.payload().twin() : first.payload();
             for (Kind kind : Kind.values()) {
-                Message lie = first.as(kind).at(to).saying(story);
+                Message lie = first.as(kind).at(to).saying(told);
                 moves.addAll(
                         switch (draw.below(8)) {
                             case 0, 1 -> List.of();
                             case 2 -> List.of(lie, lie.showing(Credential.SECOND), lie);
-                            case 3 -> List.of(lie, lie.saying(story.twin()));
+                            case 3 -> List.of(lie, lie.saying(told.twin()));
                             case 4 -> List.of(lie, lie.from(Move.MALLORY));
                             default -> List.of(lie);
                         });

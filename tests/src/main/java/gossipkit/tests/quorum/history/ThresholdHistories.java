@@ -37,13 +37,7 @@ final class ThresholdHistories {
             move -> move.of(Move.NEIGHBOUR),
             move -> move.of(Move.LOOKALIKE));
 
-    /**
-     * A slot and the threshold that it is about to reach.
-     *
-     * @param decisive the message that reaches the threshold
-     * @param needed the threshold, as a number of messages
-     * @param stages the moves of the twist that replace the decisive message
-     */
+    /** A slot in which {@code decisive} is the last of the {@code needed} messages. The {@code stages} replace it. */
     private record Goal(Message decisive, int needed, List<Move> stages) {
 
         Credential lastCredential() {
@@ -54,7 +48,7 @@ final class ThresholdHistories {
     private final List<Move> moves = new ArrayList<>();
     private final List<Goal> goals = new ArrayList<>();
 
-    private ThresholdHistories(Draw draw, int task, Size group, MessageVariation twist) {
+    private ThresholdHistories(Draw draw, int task, Size group, MessageVariation variation) {
         int members = group.members();
         int faults = group.faults();
         moves.add(group);
@@ -72,35 +66,35 @@ final class ThresholdHistories {
             int origin = goal == 0 || draw.oneIn(4) ? who : who + 1;
             Message decisive =
                     propose(origin).as(kinds.get(goal)).from(who).numbered(goal).saying(payload);
-            goals.add(new Goal(decisive, needed.get(goal), twist.moves().apply(decisive)));
+            goals.add(new Goal(decisive, needed.get(goal), variation.moves().apply(decisive)));
         }
     }
 
-    /** The twist comes when one vote is missing, from a sender that the member has heard before. */
-    static List<Move> twistedLate(Draw draw, int task, MessageVariation twist) {
-        ThresholdHistories history = new ThresholdHistories(draw, task, new Size(draw.between(4, 6), 1), twist);
+    /** The variation comes when one vote is missing, from a sender that the member has heard before. */
+    static List<Move> variedLate(Draw draw, int task, MessageVariation variation) {
+        ThresholdHistories history = new ThresholdHistories(draw, task, new Size(draw.between(4, 6), 1), variation);
         if (task >= Task.ADMIT) {
             history.goals.forEach(goal -> history.moves.add(MessageVariation.elsewhere(goal.decisive())));
         }
         history.goals.forEach(goal -> history.addEarlierVotes(goal, Credential.USUAL));
         history.addStages(0, history.stages());
-        return history.ended();
+        return history.withFinalVotes();
     }
 
-    /** All but the last move of the twist come before anything else. */
-    static List<Move> twistedEarly(Draw draw, int task, MessageVariation twist) {
+    /** All but the last move of the variation come before anything else. */
+    static List<Move> variedEarly(Draw draw, int task, MessageVariation variation) {
         Size group = draw.of(List.of(new Size(3, 0), new Size(4, 1), new Size(4, 1), new Size(5, 1), new Size(7, 2)));
-        ThresholdHistories history = new ThresholdHistories(draw, task, group, twist);
+        ThresholdHistories history = new ThresholdHistories(draw, task, group, variation);
         int last = history.stages() - 1;
         history.addStages(0, last);
         history.goals.forEach(goal -> history.addEarlierVotes(goal, goal.lastCredential()));
         history.addStages(last, last + 1);
-        return history.ended();
+        return history.withFinalVotes();
     }
 
-    /** Returns a history without a twist, with the change applied to every message. */
+    /** Returns a history without a variation, with the change applied to every message. */
     static List<Move> extreme(Draw draw, UnaryOperator<Message> change) {
-        return twistedLate(draw, Task.DELIVER, new MessageVariation(Task.FLOOD, List::of)).stream()
+        return variedLate(draw, Task.DELIVER, new MessageVariation(Task.FLOOD, List::of)).stream()
                 .map(move -> move.changing(change))
                 .toList();
     }
@@ -115,7 +109,7 @@ final class ThresholdHistories {
         }
     }
 
-    /** All slots go through the twist in step, because a wait or a revocation is for all of them. */
+    /** Adds these moves of the variation to all slots in turn, because a wait or a revocation affects every slot. */
     private void addStages(int first, int end) {
         for (int stage = first; stage < end; stage++) {
             Set<Move> distinct = new LinkedHashSet<>();
@@ -126,8 +120,8 @@ final class ThresholdHistories {
         }
     }
 
-    /** Adds a last vote, which reaches the threshold if the twist has not, and must change nothing otherwise. */
-    private List<Move> ended() {
+    /** Adds a last vote, which reaches the threshold if the variation has not, and must else change nothing. */
+    private List<Move> withFinalVotes() {
         for (Goal goal : goals.subList(1, goals.size())) {
             moves.add(MessageVariation.next(goal.decisive()).showing(goal.lastCredential()));
         }

@@ -11,7 +11,6 @@ import java.time.Instant;
 /** One input from the host to a "quorum" member. A {@link History} is a list of calls. */
 public sealed interface Call {
 
-    /** The application calls {@code broadcast}. */
     record Broadcast(Bytes payload) implements Call {}
 
     record Arrival(Address from, QuorumMessage message) implements Call {

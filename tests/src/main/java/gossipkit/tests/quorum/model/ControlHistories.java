@@ -36,9 +36,9 @@ final class ControlHistories {
 
     /** {@link Instant#MIN} and {@link Instant#MAX} overflow when they are converted to milliseconds. */
     static History withoutExtremeDates(History history) {
-        Map<Instant, Instant> tame = Map.of(Instant.MIN, Instant.EPOCH, Instant.MAX, Certificates.DISTANT_EXPIRY);
+        Map<Instant, Instant> ordinary = Map.of(Instant.MIN, Instant.EPOCH, Instant.MAX, Certificates.DISTANT_EXPIRY);
         return history.changingCertificates(
-                old -> Certificates.reissued(old, old.serial(), tame.getOrDefault(old.expires(), old.expires())));
+                old -> Certificates.reissued(old, old.serial(), ordinary.getOrDefault(old.expires(), old.expires())));
     }
 
     static History withFewSlots(History history) {
@@ -52,8 +52,8 @@ final class ControlHistories {
     }
 
     /**
-     * Lowers the slot numbers, and sets limits that no message is near. No other number becomes 0, as that would hide a
-     * member which delivers in order. A history that ends in {@code broadcast} needs its limits, and stays.
+     * Lowers the slot numbers, and sets limits that no message is near. A nonzero number stays nonzero, or a member
+     * that wrongly waits for slot 0 would pass. A history that ends in {@code broadcast} needs its limits, and stays.
      */
     static History farFromLimits(History history) {
         if (history.lastCall().filter(Broadcast.class::isInstance).isPresent()) {
@@ -86,18 +86,18 @@ final class ControlHistories {
                 .map(Arrival::certificate)
                 .filter(Model.after(history)::hasLapsed)
                 .toList();
-        return lasting(history, one -> lapsed.contains(one.certificate()));
+        return withLongLivedCertificates(history, one -> lapsed.contains(one.certificate()));
     }
 
     /** Gives long-lived certificates to the last sender, and to the votes that are counted with its message. */
     static History withLastingSenders(History history) {
         Arrival last = history.lastArrival().orElseThrow();
         return history.calls().stream().anyMatch(call -> call instanceof Revoke || call instanceof Wait)
-                ? lasting(history, one -> one.from().equals(last.from()) || last.isCountedWith(one))
+                ? withLongLivedCertificates(history, one -> one.from().equals(last.from()) || last.isCountedWith(one))
                 : history;
     }
 
-    private static History lasting(History history, Predicate<Arrival> which) {
+    private static History withLongLivedCertificates(History history, Predicate<Arrival> which) {
         List<Address> members = history.group().members();
         return history.changing(one -> which.test(one)
                 ? one.showing(Certificates.reissued(

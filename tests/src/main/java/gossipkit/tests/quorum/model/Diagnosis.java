@@ -34,12 +34,12 @@ public final class Diagnosis {
         mismatch = first;
         cause = first.isTodo()
                 ? ofLastCall()
-                : inFlood()
-                        .or(this::inLapse)
-                        .or(this::inAdmission)
-                        .or(this::inEarlierVotes)
-                        .or(this::inCounting)
-                        .or(this::inProposing)
+                : causeInLimits()
+                        .or(this::causeInLapse)
+                        .or(this::causeInAdmission)
+                        .or(this::causeInEarlierVotes)
+                        .or(this::causeInCounting)
+                        .or(this::causeInProposing)
                         .orElseGet(this::ofLastCall);
     }
 
@@ -69,10 +69,10 @@ public final class Diagnosis {
         throw mismatch.as(cause.clause());
     }
 
-    private Optional<Cause> inFlood() {
+    private Optional<Cause> causeInLimits() {
         boolean crash = mismatch.aspect() == Aspect.CRASH;
         return control(crash ? ControlHistories.withoutExtremeDates(history()) : history(), Task.ROBUST, "R1")
-                .or(() -> inIgnored(Task.FLOOD, "L1.ignored-is-not-first"))
+                .or(() -> causeInIgnored(Task.FLOOD, "L1.ignored-is-not-first"))
                 .or(() -> control(ControlHistories.withFewSlots(history()), Task.FLOOD, "L2.nothing-is-forgotten"))
                 .or(() -> control(
                         ControlHistories.farFromLimits(history()),
@@ -80,8 +80,8 @@ public final class Diagnosis {
                         "L2.no-other-limit"));
     }
 
-    private Optional<Cause> inLapse() {
-        return inIgnored(Task.LAPSE, "A4.refused-is-not-first")
+    private Optional<Cause> causeInLapse() {
+        return causeInIgnored(Task.LAPSE, "A4.refused-is-not-first")
                 .or(() -> ifMissing(() ->
                         control(ControlHistories.withLastingVoters(history()), Task.LAPSE, "A4.counted-stays-counted")))
                 .or(() -> ifMissing(() -> control(
@@ -98,15 +98,15 @@ public final class Diagnosis {
     }
 
     /** A bug in sending skips the second control run, which would hide that a received certificate is forwarded. */
-    private Optional<Cause> inAdmission() {
-        return inIgnored(Task.ADMIT, "A4.refused-is-not-first")
+    private Optional<Cause> causeInAdmission() {
+        return causeInIgnored(Task.ADMIT, "A4.refused-is-not-first")
                 .or(() -> mismatch.aspect() == Aspect.SENDING
                         ? Optional.empty()
                         : control(ControlHistories.withOneCertificateEach(history()), Task.ADMIT, "A1.one-voice"));
     }
 
     /** Looks for the cause in earlier votes that should not affect the last call. */
-    private Optional<Cause> inEarlierVotes() {
+    private Optional<Cause> causeInEarlierVotes() {
         return control(without(Kind.READY, Task.DELIVER), this::ofEarlierReadies)
                 .or(() -> mismatch.aspect() == Aspect.ECHO || mismatch.aspect() == Aspect.CRASH
                         ? control(without(Kind.ECHO, Task.READY), Task.READY, "E1.whatever-votes-came")
@@ -130,19 +130,20 @@ public final class Diagnosis {
     }
 
     /** Looks for the cause of a wrong Ready or Deliver after a vote. A repeated one needs no control run. */
-    private Optional<Cause> inCounting() {
+    private Optional<Cause> causeInCounting() {
         if (!mismatch.isOfCounting()) {
             return Optional.empty();
         }
-        return inIgnored(Task.READY, flaw -> new Cause(mismatch.task(), flaw.clause()))
-                .or(() -> inOthers("V2.slots-apart", (last, one) -> !one.slot().equals(last.slot())))
-                .or(() -> inOthers(
+        return causeInIgnored(Task.READY, flaw -> new Cause(mismatch.task(), flaw.clause()))
+                .or(() -> causeInOthers(
+                        "V2.slots-apart", (last, one) -> !one.slot().equals(last.slot())))
+                .or(() -> causeInOthers(
                         "V2.kinds-apart", (last, one) -> one.kind() != last.kind() && one.kind() != Kind.PROPOSE))
-                .or(() -> inOthers(
+                .or(() -> causeInOthers(
                         "V2.payloads-apart",
                         (last, one) ->
                                 one.kind() == last.kind() && !one.payload().equals(last.payload())))
-                .or(() -> inOthers(
+                .or(() -> causeInOthers(
                         countsOwnEchoEarly() ? "S1.own-vote-on-arrival" : "V2.whatever-was-proposed",
                         (last, one) -> one.kind() == Kind.PROPOSE))
                 .or(() -> ifMissing(() -> control(
@@ -163,7 +164,7 @@ public final class Diagnosis {
                         && history().lastArrival().filter(own).isPresent();
     }
 
-    private Optional<Cause> inProposing() {
+    private Optional<Cause> causeInProposing() {
         if (mismatch.aspect() == Aspect.PROPOSE) {
             int limit = history().group().maxPayload();
             return mismatch.fault() == Fault.REFUSAL && mismatch.expected().refuses()
@@ -177,9 +178,9 @@ public final class Diagnosis {
         } else if (mismatch.aspect() != Aspect.ECHO || !history().endsWith(Kind.PROPOSE)) {
             return Optional.empty();
         }
-        return inIgnored(Task.ECHO, "E2.ignored-is-not-first")
+        return causeInIgnored(Task.ECHO, "E2.ignored-is-not-first")
                 .or(() -> ifMissing(() ->
-                        inOthers("E1.each-slot", (last, one) -> !one.slot().equals(last.slot()))));
+                        causeInOthers("E1.each-slot", (last, one) -> !one.slot().equals(last.slot()))));
     }
 
     private Cause ofLastCall() {
@@ -201,13 +202,14 @@ public final class Diagnosis {
                 && Player.play(ControlHistories.sendingToTwo(history())).containsKey(Aspect.SENDING);
     }
 
-    /** @param displacing is blamed if a step is missing: then an ignored message has taken the place of a good one */
-    private Optional<Cause> inIgnored(int task, String displacing) {
-        return inIgnored(task, flaw -> new Cause(task, mismatch.fault() == Fault.MISSING ? displacing : flaw.clause()));
+    /** If a step is missing, an ignored message has displaced a valid one, which breaks {@code clauseIfMissing}. */
+    private Optional<Cause> causeInIgnored(int task, String clauseIfMissing) {
+        return causeInIgnored(
+                task, flaw -> new Cause(task, mismatch.fault() == Fault.MISSING ? clauseIfMissing : flaw.clause()));
     }
 
     /** Leaves out the messages that the task's rules ignore, one kind of flaw at a time. */
-    private Optional<Cause> inIgnored(int task, Function<MessageValidity, Cause> blame) {
+    private Optional<Cause> causeInIgnored(int task, Function<MessageValidity, Cause> blame) {
         return Stream.of(MessageValidity.values())
                 .filter(flaw -> flaw.task() == task)
                 .flatMap(flaw -> control(history().without(flaw), () -> blame.apply(flaw)).stream())
@@ -215,7 +217,7 @@ public final class Diagnosis {
     }
 
     /** Leaves out the messages that differ in some way from the last one. */
-    private Optional<Cause> inOthers(String clause, BiPredicate<Arrival, Arrival> differs) {
+    private Optional<Cause> causeInOthers(String clause, BiPredicate<Arrival, Arrival> differs) {
         return history()
                 .lastArrival()
                 .flatMap(last ->
@@ -232,12 +234,12 @@ public final class Diagnosis {
 
     /** Returns the cause if the member passes the easier history. Otherwise the search goes on in that history. */
     private Optional<Cause> control(History easier, Supplier<Cause> ifPassed) {
-        Mismatch left =
+        Mismatch remaining =
                 easier.equals(history()) ? mismatch : Player.play(easier).get(mismatch.aspect());
-        if (left == null) {
+        if (remaining == null) {
             return Optional.of(ifPassed.get());
         }
-        mismatch = left;
+        mismatch = remaining;
         return Optional.empty();
     }
 

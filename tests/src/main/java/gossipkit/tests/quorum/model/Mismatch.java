@@ -28,11 +28,8 @@ public record Mismatch(
     public enum Aspect {
         /** Which Proposes are sent, and whether there is a Refuse. */
         PROPOSE,
-        /** Which Echoes are sent. */
         ECHO,
-        /** Which Readies are sent. */
         READY,
-        /** What is delivered. */
         DELIVER,
         /** Who gets the messages, and which certificate they show. */
         SENDING,
@@ -86,7 +83,7 @@ public record Mismatch(
 
     /** The clause that the last call breaks, if no earlier call is the cause. */
     String clause() {
-        boolean byReady = history.endsWith(Kind.READY);
+        boolean afterReady = history.endsWith(Kind.READY);
         if (aspect == Aspect.PROPOSE) {
             return clauseOfPropose();
         } else if (aspect == Aspect.ECHO) {
@@ -96,8 +93,8 @@ public record Mismatch(
         } else if (fault == Fault.AGAIN) {
             return aspect == Aspect.READY ? "Q3.one-ready" : "D2.one-delivery";
         } else if (aspect == Aspect.DELIVER) {
-            return isLacking() ? "D1.enough-readies" : byReady ? "D1.not-before" : "D1.only-readies-deliver";
-        } else if (byReady) {
+            return isLacking() ? "D1.enough-readies" : afterReady ? "D1.not-before" : "D1.only-readies-deliver";
+        } else if (afterReady) {
             return isLacking() ? "Q2.enough-readies" : "Q2.not-before";
         }
         return isLacking() ? "Q1.enough-echoes" : "Q1.not-before";

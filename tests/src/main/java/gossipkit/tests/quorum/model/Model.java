@@ -34,11 +34,7 @@ final class Model {
         }
     }
 
-    /**
-     * What a call must return.
-     *
-     * @param votes how many votes the payload of a valid Echo or Ready has now
-     */
+    /** What a call must return. {@code votes} is the number of votes that a valid Echo's or Ready's payload now has. */
     record Expectation(MessageValidity standing, List<Step> steps, int votes) {
 
         static Expectation of(Step... steps) {
@@ -84,8 +80,8 @@ final class Model {
                             ? Step.REFUSE
                             : new Step(Aspect.PROPOSE, new Slot(self, broadcasts++), broadcast.payload()));
         } else if (call instanceof Arrival arrival) {
-            MessageValidity standing = standingOf(arrival);
-            return standing == MessageValidity.VALID ? count(arrival) : new Expectation(standing, List.of(), 0);
+            MessageValidity validity = validityOf(arrival);
+            return validity == MessageValidity.VALID ? count(arrival) : new Expectation(validity, List.of(), 0);
         } else if (call instanceof Revoke revoke) {
             revoked.add(revoke.serial());
         } else if (call instanceof Wait wait && wait.until().isAfter(now)) {
@@ -94,7 +90,7 @@ final class Model {
         return Expectation.of();
     }
 
-    private MessageValidity standingOf(Arrival arrival) {
+    private MessageValidity validityOf(Arrival arrival) {
         Certificate shown = arrival.certificate();
         if (!members.contains(arrival.from())) {
             return MessageValidity.STRANGER;
@@ -107,10 +103,10 @@ final class Model {
         } else if (hasLapsed(shown)) {
             return now.isBefore(shown.expires()) ? MessageValidity.REVOKED : MessageValidity.EXPIRED;
         }
-        return standingInSlot(arrival, arrival.slot());
+        return validityInSlot(arrival, arrival.slot());
     }
 
-    private MessageValidity standingInSlot(Arrival arrival, Slot slot) {
+    private MessageValidity validityInSlot(Arrival arrival, Slot slot) {
         if (!members.contains(slot.origin())) {
             return MessageValidity.UNKNOWN_ORIGIN;
         } else if (slot.number() < 0 || slot.number() >= group.maxBroadcasts()) {

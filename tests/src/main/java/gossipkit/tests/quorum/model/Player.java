@@ -57,7 +57,7 @@ public final class Player {
         } catch (ProtocolCrash crash) {
             player.mismatches.put(
                     Aspect.CRASH,
-                    new Mismatch(player.sofar(), Aspect.CRASH, Fault.EXTRA, player.expected, "", Optional.of(crash)));
+                    new Mismatch(player.played(), Aspect.CRASH, Fault.EXTRA, player.expected, "", Optional.of(crash)));
         }
         return player.mismatches;
     }
@@ -105,6 +105,7 @@ public final class Player {
         }
     }
 
+    /** Merges the Sends of one message into one step. Records a mismatch for wrong receivers or a wrong certificate. */
     private List<Step> stepsIn(Actions actions) {
         Map<Step, List<Send>> sends = new LinkedHashMap<>();
         for (Send send : actions.ofType(Send.class)) {
@@ -168,10 +169,10 @@ public final class Player {
     private void add(Aspect aspect, Fault fault, Actions actions) {
         mismatches.computeIfAbsent(
                 aspect,
-                first -> new Mismatch(sofar(), aspect, fault, expected, text(member, actions), Optional.empty()));
+                first -> new Mismatch(played(), aspect, fault, expected, text(member, actions), Optional.empty()));
     }
 
-    private History sofar() {
+    private History played() {
         return history.with(history.calls().subList(0, calls));
     }
 }

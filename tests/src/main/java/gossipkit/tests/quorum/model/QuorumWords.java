@@ -26,10 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Formats "quorum" values for reports and diagrams. A diagram shows {@code Echo x} on the arrow, and beside it the slot
- * and what is unusual about the certificate.
- *
- * @param group the name of the group
+ * Formats the values of the named "quorum" group for reports and diagrams. A diagram shows {@code Echo x} on the arrow,
+ * and beside it the slot and what is unusual about the certificate.
  */
 public record QuorumWords(String group) implements TracedRun.Words {
 
@@ -102,12 +100,12 @@ public record QuorumWords(String group) implements TracedRun.Words {
     @Override
     public Message message(Object message, String sender) {
         QuorumMessage said = (QuorumMessage) message;
-        String rest = "in " + text(said.slot()) + oddities(said.certificate(), sender);
+        String rest = "in " + text(said.slot()) + certificateRemarks(said.certificate(), sender);
         return new Message(kind(said), kind(said), List.of(new Message.Claim("", rest, false)), List.of(), true, false);
     }
 
     /** Describes what is unusual about a certificate. The sender's usual one (serial 2 for node2) gives no text. */
-    private String oddities(Certificate shown, String sender) {
+    private String certificateRemarks(Certificate shown, String sender) {
         String holder = name(shown.holder());
         String details = (holder.equals(sender) ? "" : " of " + holder)
                 + (shown.group().equals(group) ? "" : " for the group \"" + shown.group() + "\"")

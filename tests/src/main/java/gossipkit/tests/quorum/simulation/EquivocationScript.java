@@ -35,7 +35,7 @@ record EquivocationScript(Cluster<Quorum> cluster, int liars) implements Script 
     static final Duration START = Duration.ofSeconds(1);
 
     /** The liars vote at about the same times as the others. */
-    private static final Duration STEP = Duration.ofMillis(600);
+    private static final Duration PHASE_LENGTH = Duration.ofMillis(600);
 
     private static final Slot SLOT = new Slot(Nodes.address(1), 0);
 
@@ -65,7 +65,7 @@ record EquivocationScript(Cluster<Quorum> cluster, int liars) implements Script 
                 .mapToObj(
                         to -> new Send(Nodes.address(to), new QuorumMessage(kind, SLOT, to <= lastToldX ? X : Y, own)))
                 .toList();
-        at(START.plus(STEP.multipliedBy(kind.ordinal())), liar, text, played -> sends);
+        at(START.plus(PHASE_LENGTH.multipliedBy(kind.ordinal())), liar, text, played -> sends);
     }
 
     private void at(Duration when, int node, String text, Function<Quorum, List<?>> call) {

@@ -56,6 +56,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
             new Tally("Ready x", X, 1),
             new Tally("Ready y", Y, 1));
 
+    // Indexes into LOOKS, and one into LINKS.
     static final int DELIVERED_X = 4;
 
     private static final int LIES = 1;
@@ -66,7 +67,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
 
     private final List<String> names;
     private final Board board;
-    private final Map<Long, TraceEvent.Sent> underWay = new HashMap<>();
+    private final Map<Long, TraceEvent.Sent> inTransit = new HashMap<>();
     /** For each member, the tally that each of its votes counts for. */
     private final Map<String, Map<Vote, Integer>> votes = new HashMap<>();
 
@@ -85,15 +86,15 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
     public void accept(TraceEvent event) {
         members.see(event);
         if (event instanceof TraceEvent.Sent sent) {
-            underWay.put(sent.number(), sent);
+            inTransit.put(sent.number(), sent);
             sends(sent.atMillis(), sent.from(), (QuorumMessage) sent.message());
         } else if (event instanceof TraceEvent.Arrived arrived) {
-            arrives(arrived.atMillis(), underWay.remove(arrived.number()));
+            arrives(arrived.atMillis(), inTransit.remove(arrived.number()));
         } else if (event instanceof TraceEvent.Lost lost) {
-            underWay.remove(lost.number());
+            inTransit.remove(lost.number());
         } else if (event instanceof TraceEvent.Told told && told.action() instanceof Deliver deliver) {
             delivered.put(told.member(), deliver.payload());
-            become(told.atMillis(), told.member(), DELIVERED_X + story(deliver.payload()));
+            become(told.atMillis(), told.member(), DELIVERED_X + payloadIndex(deliver.payload()));
         } else if (event instanceof TraceEvent.Called called
                 && called.call().equals(EquivocationScript.BECOMES_A_LIAR)) {
             liars.add(called.member());
@@ -107,18 +108,18 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
 
     private void sends(long atMillis, String member, QuorumMessage message) {
         if (message.kind() == Kind.READY && !liars.contains(member) && !delivered.containsKey(member)) {
-            become(atMillis, member, READY_FOR_X + story(message.payload()));
+            become(atMillis, member, READY_FOR_X + payloadIndex(message.payload()));
         }
     }
 
     private void arrives(long atMillis, TraceEvent.Sent sent) {
         QuorumMessage message = (QuorumMessage) sent.message();
         String to = sent.to().orElseThrow();
-        int story = story(message.payload());
+        int payloadIndex = payloadIndex(message.payload());
         if (message.kind() == Kind.PROPOSE && !to.equals(sent.from())) {
-            board.link(atMillis, members.numberOf(sent.from()), members.numberOf(to), PROPOSED_X + story);
+            board.link(atMillis, members.numberOf(sent.from()), members.numberOf(to), PROPOSED_X + payloadIndex);
         } else if (message.kind() != Kind.PROPOSE && !liars.contains(to)) {
-            int tally = (message.kind() == Kind.ECHO ? 0 : 2) + story;
+            int tally = (message.kind() == Kind.ECHO ? 0 : 2) + payloadIndex;
             Map<Vote, Integer> own = votes.computeIfAbsent(to, first -> new HashMap<>());
             if (own.putIfAbsent(new Vote(sent.from(), message.kind()), tally) == null) {
                 board.tally(atMillis, members.numberOf(to), tally, Collections.frequency(own.values(), tally));
@@ -139,7 +140,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
         members.become(atMillis, members.numberOf(member), look);
     }
 
-    private static int story(Bytes payload) {
+    private static int payloadIndex(Bytes payload) {
         return payload.equals(EquivocationScript.X) ? 0 : 1;
     }
 

@@ -21,7 +21,7 @@ public final class Scenes implements Supplier<List<Scene>> {
     public List<Scene> get() {
         return List.of(
                 new Scene("B1 B2 S1", Scenes::broadcasts),
-                new Scene("E1 E2", Scenes::stories),
+                new Scene("E1 E2", Scenes::rivalProposes),
                 new Scene("Q1 Q3 V1 V2", Scenes::echoes),
                 new Scene("Q2 D1 D2 V1 V2", Scenes::readies),
                 new Scene("A2 A4", Scenes::certificates),
@@ -36,7 +36,7 @@ public final class Scenes implements Supplier<List<Scene>> {
         node1.play(broadcast(Payload.X), broadcast(Payload.TOO_LARGE), broadcast(Payload.Y));
     }
 
-    private static void stories(Stage stage) {
+    private static void rivalProposes(Stage stage) {
         VivaMember node1 = new VivaMember(stage, 4);
         stage.ask("Three Proposes arrive in one slot of node2. The first is not from node2. What does your class do?");
         node1.play(

@@ -26,10 +26,10 @@ public final class LabExperiments implements Experiments {
     }
 
     private static List<String> syncsUntilEqual() {
-        return Stream.of(1, 10, KEYS).map(LabExperiments::repair).toList();
+        return Stream.of(1, 10, KEYS).map(LabExperiments::describeRepair).toList();
     }
 
-    private static String repair(int missing) {
+    private static String describeRepair(int missing) {
         Replicas replicas = Replicas.begin(RepairConfig.defaults());
         IntStream.range(0, KEYS).forEach(key -> replicas.replica("a").put("key" + key, entry(1, "value")));
         IntStream.range(missing, KEYS).forEach(key -> replicas.replica("b").put("key" + key, entry(1, "value")));
@@ -48,9 +48,9 @@ public final class LabExperiments implements Experiments {
         Replicas replicas = Replicas.begin(RepairConfig.defaults());
         replicas.put("a", "ann", entry(1300, "Old Street"));
         replicas.put("b", "ann", entry(1230, "New Street"));
-        String before = both(replicas);
+        String before = describeBoth(replicas);
         replicas.syncUndisturbed("a", "b");
-        return List.of("before the sync: " + before, "after the sync: " + both(replicas));
+        return List.of("before the sync: " + before, "after the sync: " + describeBoth(replicas));
     }
 
     private static List<String> droppedDeletions() {
@@ -69,14 +69,14 @@ public final class LabExperiments implements Experiments {
                 .filter(held -> held.getValue().value().isPresent())
                 .forEach(held -> replicas.put("rebuilt a", held.getKey(), held.getValue()));
         replicas.syncUndisturbed(partner, "b");
-        return "a has " + ann(replicas, partner) + ", b has " + ann(replicas, "b");
+        return "a has " + describeAnn(replicas, partner) + ", b has " + describeAnn(replicas, "b");
     }
 
-    private static String both(Replicas replicas) {
-        return "a has " + ann(replicas, "a") + ", b has " + ann(replicas, "b");
+    private static String describeBoth(Replicas replicas) {
+        return "a has " + describeAnn(replicas, "a") + ", b has " + describeAnn(replicas, "b");
     }
 
-    private static String ann(Replicas replicas, String replica) {
+    private static String describeAnn(Replicas replicas, String replica) {
         Entry entry = replicas.entries(replica).get("ann");
         if (entry == null) {
             return "nothing";

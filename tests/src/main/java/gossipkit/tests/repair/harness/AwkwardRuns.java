@@ -17,8 +17,8 @@ final class AwkwardRuns {
     private static final int DEEP_EVERY = 9;
 
     /**
-     * Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that
-     * Unicode normalisation changes.
+     * Unusual keys: an empty one; two long ones that differ only at the end; two that sort differently as UTF-8 and as
+     * Strings; and one that Unicode normalisation changes.
      */
     private static final List<String> ODD_KEYS = List.of(
             "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
@@ -29,6 +29,7 @@ final class AwkwardRuns {
 
     private AwkwardRuns() {}
 
+    /** A {@link Step} takes an action, a replica, its peer, a key, a number (version, count or index) and a content. */
     private static List<Step> settings(int depth, int maxBranches) {
         return new ArrayList<>(List.of(
                 new Step(Action.DEPTH, "a", "a", "", depth, Content.ONE),
@@ -55,7 +56,7 @@ final class AwkwardRuns {
         mix.addAll(List.of(Action.LOSE, Action.WHOLE_SYNC, Action.WHOLE_SYNC));
         List<String> replicas =
                 List.of("a", "b", draw.number() % 2 == 0 ? "b:2" : "B").subList(0, draw.between(2, 3));
-        int lowest = draw.oneIn(3) ? 0 : draw.below(Step.NUMBER_MAX + Step.VERSIONS.size() - 1);
+        int lowestNumber = draw.oneIn(3) ? 0 : draw.below(Step.NUMBER_MAX + Step.VERSIONS.size() - 1);
         List<String> favourites = draw.mix(keys);
         List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
         boolean deep = draw.number() % DEEP_EVERY == DEEP_EVERY - 1;
@@ -67,7 +68,7 @@ final class AwkwardRuns {
                     replicas.get(replica),
                     replicas.get((replica + draw.between(1, replicas.size() - 1)) % replicas.size()),
                     draw.of(favourites),
-                    lowest + draw.below(3),
+                    lowestNumber + draw.below(3),
                     draw.oneIn(6) ? Content.DELETED : draw.of(contents));
         }));
         return steps;
@@ -91,7 +92,7 @@ final class AwkwardRuns {
         List<Step> steps = settings(3, 1);
         for (int version = 1; version <= 2; version++) {
             steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
-            steps.addAll(asking("ann", 3));
+            steps.addAll(askAlongPath("ann", 3));
         }
         steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
         return steps;
@@ -102,13 +103,13 @@ final class AwkwardRuns {
         steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.ONE));
         steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
         steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.DELETED));
-        steps.addAll(asking("k0", 3));
+        steps.addAll(askAlongPath("k0", 3));
         steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 6, Content.ONE));
         return steps;
     }
 
     /** Returns steps that ask about each node on the path to the key that has at most 256 buckets below it. */
-    private static List<Step> asking(String key, int depth) {
+    private static List<Step> askAlongPath(String key, int depth) {
         return IntStream.rangeClosed(depth - 2, depth)
                 .mapToObj(level -> new Step(Action.ASK, "a", "b", key, level, Content.ONE))
                 .toList();

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  */
 public final class Collisions {
 
-    private static final RepairConfig FLAT = RepairConfig.defaults().withDepth(1);
+    private static final RepairConfig DEPTH_ONE = RepairConfig.defaults().withDepth(1);
 
     private Collisions() {}
 
-    /** Whether another key in the same bucket gives another root. */
+    /** Whether keys affect the root hash: one entry is hashed under two keys of the same bucket. */
     public static boolean seesKeys() {
         Entry entry = Entry.of(1, Bytes.of((byte) 1));
         return !rootOf(Map.of("eve", entry)).equals(rootOf(Map.of("leo", entry)));
@@ -39,11 +39,13 @@ public final class Collisions {
      */
     public static boolean runsTogether(Pair pair) {
         Bytes root = rootOf(pair.one());
-        return halfway(pair).anyMatch(content -> !rootOf(content).equals(root));
+        return partialChanges(pair).anyMatch(content -> !rootOf(content).equals(root));
     }
 
-    /** The first of two entries alone, or the only entry with one field of the other content. */
-    private static Stream<Map<String, Entry>> halfway(Pair pair) {
+    /**
+     * Contents between those of the pair: the first entry alone, or the only entry with one field from the other side.
+     */
+    private static Stream<Map<String, Entry>> partialChanges(Pair pair) {
         Map.Entry<String, Entry> one = new TreeMap<>(pair.one()).firstEntry();
         if (pair.one().size() > 1) {
             return Stream.of(Map.ofEntries(one));
@@ -63,7 +65,7 @@ public final class Collisions {
     }
 
     private static Bytes rootOf(Map<String, Entry> content) {
-        return rootOf(FLAT, content);
+        return rootOf(DEPTH_ONE, content);
     }
 
     private static Bytes rootOf(RepairConfig config, Map<String, Entry> content) {

@@ -19,9 +19,9 @@ import java.util.TreeMap;
  */
 final class ExpectedHashes {
 
-    private static final int ROOTS = 2;
-    private static final int DESCENT = 3;
-    private static final int FAULTS = 6;
+    private static final int ROOTS_TASK = 2;
+    private static final int DESCENT_TASK = 3;
+    private static final int FAULTS_TASK = 6;
     private static final int HASH_BYTES = 32;
 
     private final RepairConfig config;
@@ -51,9 +51,9 @@ final class ExpectedHashes {
     /** Checks a root hash. {@code repaired} says whether a message, not a put, made the replica's last change. */
     void root(String replica, Bytes hash, Map<String, Entry> held, boolean repaired) {
         Told told = new Told(replica, hash, new TreeMap<>(held), false);
-        conflict(Tree.ROOT, told).ifPresent(earlier -> {
+        recordAndFindConflict(Tree.ROOT, told).ifPresent(earlier -> {
             if (earlier.joined()) {
-                referee.stop(DESCENT, broken("T3", Tree.ROOT, told, earlier));
+                referee.stop(DESCENT_TASK, broken("T3", Tree.ROOT, told, earlier));
             }
             boolean stale = earlier.replica().equals(replica)
                     && earlier.hash().equals(hash)
@@ -63,7 +63,8 @@ final class ExpectedHashes {
                     : "T2.same-entries-same-hash";
             String ifStale = repaired ? "T4.after-a-message" : "T4.after-a-put";
             referee.stop(
-                    stale && repaired ? FAULTS : ROOTS, broken(stale ? ifStale : clause, Tree.ROOT, earlier, told));
+                    stale && repaired ? FAULTS_TASK : ROOTS_TASK,
+                    broken(stale ? ifStale : clause, Tree.ROOT, earlier, told));
         });
     }
 
@@ -76,14 +77,14 @@ final class ExpectedHashes {
         int length = hashes.keySet().iterator().next().length();
         Map<String, Map<String, Entry>> below = byPath(letter.held(), length);
         hashes.forEach((path, hash) ->
-                see("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()), false)));
+                check("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()), false)));
         if (length > 0) {
             Map<String, Map<String, Entry>> belowParents = byPath(letter.held(), length - 1);
             for (String parent : Tree.parentsOf(hashes.keySet())) {
                 Bytes joined = Tree.sha256(Tree.childrenOf(parent).stream()
                         .map(child -> hashes.getOrDefault(child, Bytes.of()))
                         .toArray(Bytes[]::new));
-                see("T3", parent, new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of()), true));
+                check("T3", parent, new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of()), true));
             }
         }
     }
@@ -96,18 +97,17 @@ final class ExpectedHashes {
     }
 
     /** Checks a node's hash. If the conflict involves an empty node, the keys are in the wrong bucket (T1). */
-    private void see(String rule, String path, Told told) {
-        conflict(path, told).ifPresent(earlier -> {
+    private void check(String rule, String path, Told told) {
+        recordAndFindConflict(path, told).ifPresent(earlier -> {
             boolean misplaced = rule.equals("S2")
                     && (earlier.below().isEmpty() || told.below().isEmpty());
             referee.stop(
-                    DESCENT,
+                    DESCENT_TASK,
                     broken(misplaced ? "T1" : rule.equals("S2") ? "S2.own-hashes" : rule, path, earlier, told));
         });
     }
 
-    /** Notes the hash, and returns an earlier one that it contradicts. */
-    private Optional<Told> conflict(String path, Told told) {
+    private Optional<Told> recordAndFindConflict(String path, Told told) {
         List<Told> all = byNode.computeIfAbsent(path, first -> new ArrayList<>());
         Told conflict = null;
         for (Told earlier : all) {

@@ -17,17 +17,16 @@ import java.util.TreeSet;
 public final class Store {
 
     /** A correct sync has at most 7 messages. An endless sync loses all messages beyond this number. */
-    private static final int LETTERS_MAX = 12;
+    private static final int MESSAGES_MAX = 12;
 
     /** Enough for a subject that repairs only one bucket in a sync. */
     private static final int ROUNDS_MAX = 20;
 
     private final Replicas replicas;
     private final List<String> names;
-    private final Queue<Letter> letters = new ArrayDeque<>();
+    private final Queue<Letter> inTransit = new ArrayDeque<>();
     private Map<String, Entry> newest = Map.of();
 
-    /** Creates empty replicas with the given names. */
     public Store(RepairConfig config, String... names) {
         this.replicas = Replicas.begin(config);
         this.names = List.of(names);
@@ -50,31 +49,31 @@ public final class Store {
 
     /** Runs an undisturbed sync, and returns how many entries were sent. */
     public int sync(String from, String to) {
-        return syncLosing(from, to, LETTERS_MAX);
+        return syncLosing(from, to, MESSAGES_MAX);
     }
 
     /** Runs a sync that loses the message with the index {@code lost}, counted from 0, and all later ones. */
     public int syncLosing(String from, String to, int lost) {
         begin(from, to);
         int entries = deliver(lost);
-        letters.forEach(replicas::lose);
-        letters.clear();
+        inTransit.forEach(replicas::lose);
+        inTransit.clear();
         return entries;
     }
 
     /** Starts a sync. Its first message is queued behind all messages in transit. */
     public void begin(String from, String to) {
-        letters.addAll(replicas.sync(from, to));
+        inTransit.addAll(replicas.sync(from, to));
     }
 
     /** Delivers up to the given number of messages, answers included, and returns how many entries they held. */
     public int deliver(int messages) {
         int entries = 0;
-        for (int number = 0; number < messages && !letters.isEmpty(); number++) {
-            Letter letter = letters.remove();
+        for (int number = 0; number < messages && !inTransit.isEmpty(); number++) {
+            Letter letter = inTransit.remove();
             if (names.contains(letter.to())) {
                 entries += letter.entries().size();
-                letters.addAll(replicas.arrive(letter).answer());
+                inTransit.addAll(replicas.arrive(letter).answer());
             } else {
                 replicas.lose(letter);
             }
@@ -117,9 +116,7 @@ public final class Store {
     }
 
     /**
-     * Counts the keys for which a reader at some replica lacks the newest value or version, or gets a deleted value.
-     *
-     * @param what describes these keys in the report
+     * Counts the keys that are outdated at any of the {@link #outdatedReplicas}. The report calls them {@code what}.
      */
     public Measurement outdatedKeys(String what) {
         Set<String> outdated = new TreeSet<>();
@@ -138,11 +135,11 @@ public final class Store {
     private List<String> outdatedAt(String name) {
         Map<String, Entry> held = entries(name);
         return newest.keySet().stream()
-                .filter(key -> !read(held, key).equals(read(newest, key)))
+                .filter(key -> !liveEntry(held, key).equals(liveEntry(newest, key)))
                 .toList();
     }
 
-    private static Optional<Entry> read(Map<String, Entry> entries, String key) {
+    private static Optional<Entry> liveEntry(Map<String, Entry> entries, String key) {
         return Optional.ofNullable(entries.get(key))
                 .filter(entry -> entry.value().isPresent());
     }

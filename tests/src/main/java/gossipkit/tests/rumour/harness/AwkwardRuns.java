@@ -7,7 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Generates the "rumour" histories that mix all kinds of steps: with unusual rumours and peers, or large sizes. */
+/**
+ * Generates the "rumour" histories that mix all kinds of steps: with unusual rumours and peers, or large sizes. A
+ * {@link Step} takes a kind, a peer, and a first and last rumour. For {@code TICKS} and {@code KNOWNS} the last number
+ * is a count, and for the {@code _SOME} kinds a bit mask.
+ */
 final class AwkwardRuns {
 
     private AwkwardRuns() {}
@@ -47,17 +51,17 @@ final class AwkwardRuns {
                 Kind.KNOWN_SOME,
                 Kind.PULL_SOME,
                 Kind.WAIT));
-        int lonely = draw.of(4, 20, 1_000);
+        int noPeersOneIn = draw.of(4, 20, 1_000);
         int firstPeer = draw.of(0, 3, 5);
         return draw.steps(length, () -> {
             Kind kind = draw.of(mix);
             int peer = firstPeer + draw.below(Step.FEW);
-            int bits = draw.below(1 << Step.FEW) & (draw.oneIn(2) ? draw.below(1 << Step.FEW) : -1);
+            int mask = draw.below(1 << Step.FEW) & (draw.oneIn(2) ? draw.below(1 << Step.FEW) : -1);
             return switch (kind) {
                 case PUBLISH -> new Step(kind, 0, first + draw.below(Step.FEW), 0);
                 case TICK_SOME ->
-                    new Step(kind, peer, firstPeer, draw.oneIn(lonely) ? 0 : bits | 1 << draw.below(Step.FEW));
-                default -> new Step(kind, peer, first, bits);
+                    new Step(kind, peer, firstPeer, draw.oneIn(noPeersOneIn) ? 0 : mask | 1 << draw.below(Step.FEW));
+                default -> new Step(kind, peer, first, mask);
             };
         });
     }
@@ -104,6 +108,7 @@ final class AwkwardRuns {
         return steps;
     }
 
+    /** @param values fanout, coolAfter, pullEvery and maxRumours */
     private static List<Step> settings(int... values) {
         return IntStream.range(0, values.length)
                 .mapToObj(place -> new Step(Kind.SETTING, place, values[place], 0))

@@ -64,7 +64,7 @@ final class ExpectedMember {
         Set<String> known = ids(push, rumour -> !isOver(rumour, now) && held.containsKey(rumour.id()));
         Set<String> news = ids(push, rumour -> !isOver(rumour, now) && !held.containsKey(rumour.id()));
         hears(push.rumours(), now, actions);
-        messages(actions).answerPush(from, push, known, news);
+        messages(actions).checkAnswerToPush(from, push, known, news);
     }
 
     private ExpectedMessages messages(Actions actions) {
@@ -132,7 +132,7 @@ final class ExpectedMember {
     }
 
     void gets(Address from, Pull pull, Instant now, Actions actions) {
-        messages(actions).answerPull(from, pull, rumour -> isOver(rumour, now));
+        messages(actions).checkAnswerToPull(from, pull, rumour -> isOver(rumour, now));
     }
 
     void ticks(List<Address> peers, Instant now, Actions actions) {
@@ -156,9 +156,9 @@ final class ExpectedMember {
                 actions,
                 asks ? "Q1.not-too-often" : "Q1.a-pull-is-due");
         if (asks) {
-            messages(actions).ask(peers);
+            messages(actions).checkPullTick(peers);
         } else {
-            messages(actions).tell(peers);
+            messages(actions).checkPushTick(peers);
         }
     }
 

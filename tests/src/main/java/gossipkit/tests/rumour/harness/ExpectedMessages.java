@@ -35,7 +35,7 @@ record ExpectedMessages(
      * @param known the ids in the Push that the member held before
      * @param news the ids that were new. All other rumours of the Push have expired, and the answer may name them
      */
-    void answerPush(Address from, Push push, Set<String> known, Set<String> news) {
+    void checkAnswerToPush(Address from, Push push, Set<String> known, Set<String> news) {
         List<Known> answers = actions.messages(Known.class);
         Set<String> named = answers.isEmpty() ? Set.of() : answers.get(0).ids();
         Supplier<String> expected = () -> known.isEmpty()
@@ -51,8 +51,8 @@ record ExpectedMessages(
         }
     }
 
-    /** Checks the answer to a Pull (rule Q2). The answer may still contain expired rumours. */
-    void answerPull(Address from, Pull pull, Predicate<Rumour> isOver) {
+    /** Rule Q2. The answer may still contain expired rumours. */
+    void checkAnswerToPull(Address from, Pull pull, Predicate<Rumour> isOver) {
         checkRumoursUnchanged();
         Set<String> due = new TreeSet<>(held.keySet());
         due.removeIf(id -> pull.held().contains(id) || isOver.test(held.get(id)));
@@ -75,8 +75,8 @@ record ExpectedMessages(
         }
     }
 
-    /** Checks a tick that has sent a Pull (rule Q1). */
-    void ask(List<Address> peers) {
+    /** Rule Q1, for a tick that has sent a Pull. */
+    void checkPullTick(List<Address> peers) {
         demand(
                 actions.sends().size() == 1 && peers.containsAll(actions.receivers(Pull.class)),
                 () -> "one Pull to one of the peers, and nothing else",
@@ -88,7 +88,7 @@ record ExpectedMessages(
     }
 
     /** Checks a tick that has sent no Pull (rules P1 and P2). */
-    void tell(List<Address> peers) {
+    void checkPushTick(List<Address> peers) {
         demand(
                 held.keySet().containsAll(actions.ids()),
                 () -> "no Push of a rumour that is over",
@@ -126,19 +126,19 @@ record ExpectedMessages(
     private void checkRumoursUnchanged() {
         for (Push push : actions.messages(Push.class)) {
             for (Rumour told : push.rumours()) {
-                Rumour came = held.getOrDefault(told.id(), told);
-                if (!told.equals(came)) {
+                Rumour original = held.getOrDefault(told.id(), told);
+                if (!told.equals(original)) {
                     rules.demand(
                             false,
-                            () -> "a Push of " + Values.contrast(came, told),
-                            Values.contrast(told, came),
+                            () -> "a Push of " + Values.contrast(original, told),
+                            Values.contrast(told, original),
                             "H1.sent-as-it-came");
                 }
             }
         }
     }
 
-    /** @param ifCold the clause that is broken if exactly the cold ones are left out */
+    /** Demands that all due ids are named. Blames the clause {@code ifCold} if exactly the cold ones are missing. */
     private void demandAll(
             Set<String> due, Collection<String> named, Supplier<String> expected, String clause, String ifCold) {
         Set<String> lacking = due.stream().filter(id -> !named.contains(id)).collect(Collectors.toSet());

@@ -25,6 +25,7 @@ record ExpectedViews(
         Set<String> justCooled,
         Map<String, Instant> ends) {
 
+    /** Where a demand names several clauses, the referee blames the first one that it judges. */
     void compare(Set<String> heldNow, Set<String> hotNow, Instant now) {
         String heldText = Contrast.text(heldNow, held.keySet());
         String hotText = Contrast.text(hotNow, timesKnown.keySet());
@@ -43,7 +44,7 @@ record ExpectedViews(
                 int times = timesKnown.getOrDefault(id, 0);
                 rules.demand(
                         !hot || hotNow.contains(id),
-                        () -> name + " in hot()" + knowns(times),
+                        () -> name + " in hot()" + knownsText(times),
                         hotText,
                         times == 0 ? "C1.only-a-known-cools" : "C1.hot-until-cool-after",
                         "V1.hot-names-the-hot");
@@ -51,7 +52,8 @@ record ExpectedViews(
             boolean cooled = justCooled.contains(id);
             rules.demand(
                     hot || !hotNow.contains(id),
-                    () -> "no " + name + " in hot()" + (cooled ? knowns(settings.coolAfter()) : ", because it is cold"),
+                    () -> "no " + name + " in hot()"
+                            + (cooled ? knownsText(settings.coolAfter()) : ", because it is cold"),
                     hotText,
                     cooled ? "C1.cold-at-cool-after" : "C2.cold-stays-cold",
                     "V1.hot-names-the-hot");
@@ -60,7 +62,7 @@ record ExpectedViews(
         demandOnlyHeld("hot()", hotNow, now);
     }
 
-    private String knowns(int times) {
+    private String knownsText(int times) {
         return " (Knowns that named it: " + times + ", coolAfter: " + settings.coolAfter() + ")";
     }
 

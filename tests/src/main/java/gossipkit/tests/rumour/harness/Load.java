@@ -7,12 +7,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/**
- * The most messages that a "rumour" member sends in one tick, measured in a small group and in a large group.
- *
- * @param amongFew with {@link #FEW} peers
- * @param amongMany with {@link #MANY} peers
- */
+/** The most messages that a "rumour" member sends in one tick, with {@link #FEW} and with {@link #MANY} peers. */
 public record Load(int amongFew, int amongMany) {
 
     /** More peers than the usual fanout. */
@@ -28,19 +23,19 @@ public record Load(int amongFew, int amongMany) {
 
     /** @param count counts the relevant messages among the actions of one tick */
     public static Load of(RumourSettings settings, ToIntFunction<Actions> count) {
-        return new Load(among(FEW, settings, count), among(MANY, settings, count));
+        return new Load(mostWithPeers(FEW, settings, count), mostWithPeers(MANY, settings, count));
     }
 
-    private static int among(int size, RumourSettings settings, ToIntFunction<Actions> count) {
+    private static int mostWithPeers(int size, RumourSettings settings, ToIntFunction<Actions> count) {
         List<Address> peers =
                 IntStream.rangeClosed(1, size).mapToObj(Nodes::address).toList();
         Member ann = Member.start(settings);
-        int withoutNews = mostOfATick(ann, peers, count);
+        int withoutNews = mostInOneTick(ann, peers, count);
         ann.publish(Values.CAKE);
-        return Math.max(withoutNews, mostOfATick(ann, peers, count));
+        return Math.max(withoutNews, mostInOneTick(ann, peers, count));
     }
 
-    private static int mostOfATick(Member ann, List<Address> peers, ToIntFunction<Actions> count) {
+    private static int mostInOneTick(Member ann, List<Address> peers, ToIntFunction<Actions> count) {
         return IntStream.range(0, TICKS)
                 .map(tick -> count.applyAsInt(ann.tick(peers)))
                 .max()

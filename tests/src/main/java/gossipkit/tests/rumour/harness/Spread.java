@@ -25,8 +25,8 @@ import java.util.Set;
 /** Runs a group for the guarantees of "rumour", and records who delivers what, and which rumours are still sent. */
 public final class Spread {
 
-    private static final int HEARING_SECONDS_MAX = 200;
-    private static final int TALKING_SECONDS_MAX = 30;
+    private static final int DELIVERY_SECONDS_MAX = 200;
+    private static final int COOLING_SECONDS_MAX = 30;
 
     /** Each member has four pull ticks and eight push ticks in this time. */
     private static final int SILENCE_SECONDS = 12;
@@ -34,7 +34,7 @@ public final class Spread {
     /** Enough for a pull tick and two push ticks of each member, and for the answers. */
     private static final int ROUND_SECONDS = 4;
 
-    private static final int BURST = 70;
+    private static final int BURST_SIZE = 70;
 
     /** Enough for a subject that passes on only one rumour of the burst in each round. */
     private static final int BURST_SECONDS_MAX = 600;
@@ -45,7 +45,6 @@ public final class Spread {
     /** A correct group needs fewer than 5,000, even if it takes all the time that it is given. */
     private static final long EVENTS_MAX = 20_000;
 
-    /** A rumour, and the member that delivers it or sends it. */
     private record RumourAt(String member, Rumour rumour) {}
 
     private final String text;
@@ -55,7 +54,7 @@ public final class Spread {
     private final Set<RumourAt> deliveries = new HashSet<>();
     private final Set<RumourAt> sinceRestart = new HashSet<>();
     private final List<RumourAt> repeated = new ArrayList<>();
-    private final List<RumourAt> copies = new ArrayList<>();
+    private final List<RumourAt> pushed = new ArrayList<>();
 
     private Spread(String text, int members, RumourSettings settings, double duplication) {
         this.text = text;
@@ -119,24 +118,25 @@ public final class Spread {
             spread.publish(2, SOUP);
             spread.runFor(SILENCE_SECONDS);
             spread.publish(5, RAIN);
-            spread.runFor(TALKING_SECONDS_MAX);
+            spread.runFor(COOLING_SECONDS_MAX);
         });
     }
 
     /** Many rumours with one text, over a link that is slower than a tick and fails in the middle of them. */
     public static Spread burst() {
         Spread spread = new Spread(
-                "2 members, a slow link and " + BURST + " rumours at once", 2, new RumourSettings(1, 1, 4, 25), 0);
+                // fanout, coolAfter, pullEvery, maxRumours
+                "2 members, a slow link and " + BURST_SIZE + " rumours at once", 2, new RumourSettings(1, 1, 4, 25), 0);
         return spread.play(() -> {
             spread.cluster.slow(2, Duration.ofMillis(1_200));
-            Values.rumours(BURST).forEach(news -> spread.publish(1, new Rumour(news.id(), news.expires(), "")));
+            Values.rumours(BURST_SIZE).forEach(news -> spread.publish(1, new Rumour(news.id(), news.expires(), "")));
             spread.runFor(2);
             spread.cluster.partition(Set.of(2));
             spread.publish(2, CAKE);
             spread.runFor(ROUND_SECONDS);
             spread.cluster.heal();
-            for (int second = 0; second < BURST_SECONDS_MAX && !spread.copies.isEmpty(); second += ROUND_SECONDS) {
-                spread.copies.clear();
+            for (int second = 0; second < BURST_SECONDS_MAX && !spread.pushed.isEmpty(); second += ROUND_SECONDS) {
+                spread.pushed.clear();
                 spread.runFor(ROUND_SECONDS);
             }
         });
@@ -179,19 +179,20 @@ public final class Spread {
             spread.runFor(ROUND_SECONDS);
             spread.cluster.deliver(1, 2, new Push(List.of(BUS)));
             spread.cluster.heal();
-            spread.runFor(TALKING_SECONDS_MAX);
+            spread.runFor(COOLING_SECONDS_MAX);
             spread.restartProcess(2);
         });
     }
 
+    /** Plays the beginning, heals the network, waits for all deliveries and the cooling, then records late copies. */
     private Spread play(Runnable beginning) {
         beginning.run();
         cluster.heal();
-        for (int second = 0; second < HEARING_SECONDS_MAX && !missing().isEmpty(); second++) {
+        for (int second = 0; second < DELIVERY_SECONDS_MAX && !missing().isEmpty(); second++) {
             runFor(1);
         }
-        runFor(TALKING_SECONDS_MAX);
-        copies.clear();
+        runFor(COOLING_SECONDS_MAX);
+        pushed.clear();
         runFor(SILENCE_SECONDS);
         return this;
     }
@@ -220,7 +221,7 @@ public final class Spread {
             }
         }
         actions.messages(Push.class)
-                .forEach(push -> push.rumours().forEach(rumour -> copies.add(new RumourAt(step.member(), rumour))));
+                .forEach(push -> push.rumours().forEach(rumour -> pushed.add(new RumourAt(step.member(), rumour))));
     }
 
     /** How often a running member has not delivered a rumour as it was published. */
@@ -228,7 +229,6 @@ public final class Spread {
         return measure("%s never delivers an unchanged %s", "Missing deliveries", missing());
     }
 
-    /** How often a member has delivered a rumour again. */
     public Measurement repeatedDeliveries() {
         return measure("%s delivers %s again", "Repeated deliveries", repeated);
     }
@@ -236,7 +236,7 @@ public final class Spread {
     /** How often a rumour that all have heard was still sent at the end. */
     public Measurement lateCopies() {
         List<String> unheard = missing().stream().map(due -> due.rumour().id()).toList();
-        List<RumourAt> late = new ArrayList<>(copies);
+        List<RumourAt> late = new ArrayList<>(pushed);
         late.removeIf(copy -> unheard.contains(copy.rumour().id()));
         return measure(
                 "%s keeps sending %s after all have heard it",

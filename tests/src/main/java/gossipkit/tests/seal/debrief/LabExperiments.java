@@ -29,7 +29,7 @@ public final class LabExperiments implements Experiments {
     private static final Address BOB = new Address("bob", PORT);
     private static final Bytes NEWS = Bytes.utf8("node3 is up");
     private static final Instant START = Instant.ofEpochMilli(10_000_000);
-    private static final InstantSource STOPPED = InstantSource.fixed(START);
+    private static final InstantSource FIXED_CLOCK = InstantSource.fixed(START);
     private static final int MESSAGES = 90;
     private static final int FORGERIES = 1_500;
 
@@ -42,7 +42,7 @@ public final class LabExperiments implements Experiments {
     }
 
     private static List<String> overtaking() {
-        Seal bob = gate("bob", STOPPED);
+        Seal bob = newSeal("bob", FIXED_CLOCK);
         List<Sealed> inOrder =
                 Stream.generate(() -> bob.seal(NEWS)).limit(MESSAGES).toList();
         Stream<Sealed> newestFirst =
@@ -51,7 +51,7 @@ public final class LabExperiments implements Experiments {
     }
 
     private static String verdicts(Stream<Sealed> fromBob) {
-        Seal alice = gate("alice", STOPPED);
+        Seal alice = newSeal("alice", FIXED_CLOCK);
         return count(fromBob.map(message -> alice.admit(BOB, message)));
     }
 
@@ -60,8 +60,8 @@ public final class LabExperiments implements Experiments {
     }
 
     private static String flood(int addresses) {
-        Seal alice = gate("alice", STOPPED);
-        Sealed honest = gate("bob", STOPPED).seal(NEWS);
+        Seal alice = newSeal("alice", FIXED_CLOCK);
+        Sealed honest = newSeal("bob", FIXED_CLOCK).seal(NEWS);
         Sealed forged =
                 new Sealed("bob", honest.number(), honest.timeMillis(), Bytes.utf8("node3 leaves"), honest.signature());
         String verdicts = count(IntStream.range(0, FORGERIES)
@@ -71,18 +71,18 @@ public final class LabExperiments implements Experiments {
 
     private static List<String> correctedClock() {
         AtomicReference<Instant> now = new AtomicReference<>(START);
-        Seal alice = gate("alice", now::get);
-        Seal bobAhead = gate("bob", InstantSource.fixed(START.plusSeconds(20)));
+        Seal alice = newSeal("alice", now::get);
+        Seal bobAhead = newSeal("bob", InstantSource.fixed(START.plusSeconds(20)));
         List<String> lines = new ArrayList<>();
         lines.add("bob's clock is 20 s ahead: " + alice.admit(BOB, bobAhead.seal(NEWS)));
 
         now.set(START.plusSeconds(5));
-        Seal bob = gate("bob", now::get);
+        Seal bob = newSeal("bob", now::get);
         lines.add("5 s later, restarted with the right time: " + alice.admit(BOB, bob.seal(NEWS)));
         now.set(START.plus(Duration.ofHours(1)));
         lines.add("an hour later: " + alice.admit(BOB, bob.seal(NEWS)));
-        lines.add(
-                "restarted once more: " + alice.admit(BOB, gate("bob", now::get).seal(NEWS)));
+        lines.add("restarted once more: "
+                + alice.admit(BOB, newSeal("bob", now::get).seal(NEWS)));
         return lines;
     }
 
@@ -95,7 +95,7 @@ public final class LabExperiments implements Experiments {
                 .collect(Collectors.joining(", "));
     }
 
-    private static Seal gate(String member, InstantSource clock) {
+    private static Seal newSeal(String member, InstantSource clock) {
         return Subject.make(Seal.class, new Keyring(member, KEYS), SealConfig.defaults(), clock);
     }
 }

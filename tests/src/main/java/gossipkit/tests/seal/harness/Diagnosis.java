@@ -25,44 +25,44 @@ final class Diagnosis {
     private static final int AMPLE_RATE = 100_000;
 
     private final Scene scene;
-    private final ExpectedGate rules;
+    private final ExpectedGate model;
     private final List<Arrival> earlier;
     private final Arrival last;
-    private final Verdict said;
+    private final Verdict actual;
     private final SealConfig config;
 
-    /** @param rules the model, in its state before the last message */
-    Diagnosis(Scene scene, ExpectedGate rules, Arrival last, Verdict said) {
+    /** @param model the model, in its state before the last message */
+    Diagnosis(Scene scene, ExpectedGate model, Arrival last, Verdict actual) {
         this.scene = scene;
-        this.rules = rules;
-        this.earlier = rules.arrivals();
+        this.model = model;
+        this.earlier = model.arrivals();
         this.last = last;
-        this.said = said;
+        this.actual = actual;
         this.config = scene.config();
     }
 
-    /** @param right the verdicts that the rules allow */
-    RuleBroken of(List<Verdict> right) {
-        Verdict question = Stream.of(Verdict.values())
-                .filter(verdict -> verdict == said || verdict == last.due())
+    /** Describes the failure. The constants of {@link Verdict} are in the order in which the rules test a message. */
+    RuleBroken of(List<Verdict> allowed) {
+        Verdict deciding = Stream.of(Verdict.values())
+                .filter(verdict -> verdict == actual || verdict == last.due())
                 .findFirst()
                 .orElseThrow();
-        String clause = switch (question) {
-            case STRANGER -> said == question ? "A1.members-pass" : "A1.stranger";
-            case STALE -> said == question ? "A2.fresh-passes" : ageMillis() > 0 ? "A2.too-old" : "A2.too-far-ahead";
-            case REPLAYED -> said == question ? ofFalseReplay() : ofMissedReplay();
-            case TOO_MUCH -> said == question ? ofMissingToken() : ofSurplusToken();
+        String clause = switch (deciding) {
+            case STRANGER -> actual == deciding ? "A1.members-pass" : "A1.stranger";
+            case STALE -> actual == deciding ? "A2.fresh-passes" : ageMillis() > 0 ? "A2.too-old" : "A2.too-far-ahead";
+            case REPLAYED -> actual == deciding ? ofFalseReplay() : ofMissedReplay();
+            case TOO_MUCH -> actual == deciding ? ofFalseLimit() : ofUnenforcedLimit();
             case FORGED ->
-                said == question
+                actual == deciding
                         ? "A5.true-signature-passes"
                         : isSignedByMember() ? "A5.the-origins-key" : "A5.forgery";
             case ACCEPTED -> "A6.accepted";
         };
-        String verdicts = right.stream().map(Verdict::name).collect(Collectors.joining(" or "));
+        String verdicts = allowed.stream().map(Verdict::name).collect(Collectors.joining(" or "));
         return new RuleBroken(
                 clause,
-                verdicts + " for " + Tale.name(last.message(), last.from()) + " (" + rules.reason(question, last) + ")",
-                String.valueOf(said));
+                verdicts + " for " + Tale.name(last.message(), last.from()) + " (" + model.reason(deciding, last) + ")",
+                String.valueOf(actual));
     }
 
     private long ageMillis() {
@@ -81,10 +81,10 @@ final class Diagnosis {
             return "A6.a-refusal-leaves-nothing";
         } else if (changesWithOnly(accepted.and(this::isOfSameOrigin))) {
             return "A3.each-origin";
-        } else if (rules.accepted(last.message().origin()).isEmpty() || !changesWithOnly(one -> false)) {
+        } else if (model.accepted(last.message().origin()).isEmpty() || !changesWithOnly(one -> false)) {
             return "A3.first-is-new";
         }
-        return last.message().number() > rules.accepted(last.message().origin()).last()
+        return last.message().number() > model.accepted(last.message().origin()).last()
                 ? "A3.higher-is-new"
                 : "A3.inside-the-window";
     }
@@ -92,9 +92,9 @@ final class Diagnosis {
     private String ofMissedReplay() {
         List<Arrival> run = only(one -> one.due() == Verdict.ACCEPTED);
         run.set(run.size() - 1, last.with(scene.signedBy(last.message().origin(), last.message())));
-        if (said != Verdict.ACCEPTED && isReplayed(run)) {
+        if (actual != Verdict.ACCEPTED && isReplayed(run)) {
             return "A3.before-token-and-signature";
-        } else if (last.message().origin().equals(rules.self())) {
+        } else if (last.message().origin().equals(model.self())) {
             return "A3.own-message";
         } else if (isReplayed(run)) {
             return "A3.whatever-was-refused";
@@ -104,7 +104,7 @@ final class Diagnosis {
         } else if (isReplayed(run.stream().filter(this::isOfSameOrigin).toList())) {
             return "A3.each-origin";
         }
-        return rules.isBelowWindow(last.message()) ? "A3.below-the-window" : "A3.accepted-before";
+        return model.isBelowWindow(last.message()) ? "A3.below-the-window" : "A3.accepted-before";
     }
 
     private boolean isReplayed(List<Arrival> run) {
@@ -115,35 +115,35 @@ final class Diagnosis {
         return one.message().origin().equals(last.message().origin());
     }
 
-    private String ofMissingToken() {
+    private String ofFalseLimit() {
         List<Arrival> paid = only(Arrival::isPaidFor);
-        if (play(config, List.of(last)) == said) {
+        if (play(config, List.of(last)) == actual) {
             return "L1.full-at-first";
         } else if (changesWithOnly(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH)) {
             return "L3.only-a-check-costs";
         } else if (changesWithOnly(Arrival::isPaidFor)) {
             return "L3.both-or-neither";
-        } else if (play(config.withTotalRate(AMPLE_RATE), paid) == said
+        } else if (play(config.withTotalRate(AMPLE_RATE), paid) == actual
                 && changesWithOnly(one -> one.isPaidFor() && one.from().equals(last.from()))) {
             return "L2.a-bucket-for-each";
         }
         return paid.get(0).atMillis() < last.atMillis() ? "L1.tokens-come-back" : "L1.full-at-first";
     }
 
-    private String ofSurplusToken() {
+    private String ofUnenforcedLimit() {
         List<Arrival> run = only(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH);
         UnaryOperator<String> oneOrigin = any -> last.message().origin();
         List<Arrival> atOnce = run.stream().map(one -> one.at(last.atMillis())).toList();
-        if (run.stream().anyMatch(one -> !scene.isGenuine(one.message())) && runsOut(run, UnaryOperator.identity())) {
+        if (run.stream().anyMatch(one -> !scene.isGenuine(one.message())) && hitsLimit(run, UnaryOperator.identity())) {
             return "A4.before-the-signature";
-        } else if (!atOnce.equals(run) && !runsOut(run, oneOrigin) && runsOut(atOnce, oneOrigin)) {
+        } else if (!atOnce.equals(run) && !hitsLimit(run, oneOrigin) && hitsLimit(atOnce, oneOrigin)) {
             return "L1.no-more-than-the-rate";
         }
-        return rules.hasNoTokenOfItsOwn(last) ? "L2.limit-of-a-neighbour" : "L2.limit-of-all";
+        return model.hasNoTokenOfItsOwn(last) ? "L2.limit-of-a-neighbour" : "L2.limit-of-all";
     }
 
     /** Whether the last verdict is TOO_MUCH if each message is replaced with a genuine, new and fresh one. */
-    private boolean runsOut(List<Arrival> run, UnaryOperator<String> origins) {
+    private boolean hitsLimit(List<Arrival> run, UnaryOperator<String> origins) {
         List<Arrival> genuine = new ArrayList<>();
         for (Arrival one : run) {
             String origin = origins.apply(one.message().origin());
@@ -163,16 +163,16 @@ final class Diagnosis {
 
     /** Whether the last verdict changes if only the matching earlier messages come before it. */
     private boolean changesWithOnly(Predicate<Arrival> kept) {
-        return !earlier.stream().allMatch(kept) && play(config, only(kept)) != said;
+        return !earlier.stream().allMatch(kept) && play(config, only(kept)) != actual;
     }
 
     private Verdict play(SealConfig settings, List<Arrival> run) {
         Time time = scene.newClock();
-        Seal gate = Subject.make(Seal.class, scene.keyring(rules.self()), settings, time);
+        Seal instance = Subject.make(Seal.class, scene.keyring(model.self()), settings, time);
         Verdict verdict = null;
         for (Arrival arrival : run) {
             time.pass(arrival.atMillis() - time.millis());
-            verdict = gate.admit(Scene.address(arrival.from()), arrival.message());
+            verdict = instance.admit(Scene.address(arrival.from()), arrival.message());
         }
         return verdict;
     }

@@ -41,9 +41,9 @@ public enum Forgery {
                 Scene.withSignature(message, Bytes.of(Arrays.copyOf(signature, signature.length + 1)));
             case NUMBER -> new Sealed(origin, number ^ 1L << 40, time, message.payload(), message.signature());
             case ORIGIN -> new Sealed(Scene.DAVE, number, time, message.payload(), message.signature());
-            case END_OF_SIGNATURE -> Scene.withSignature(message, withOtherEnd(message.signature()));
+            case END_OF_SIGNATURE -> Scene.withSignature(message, withLastByteChanged(message.signature()));
             case END_OF_PAYLOAD ->
-                new Sealed(origin, number, time, withOtherEnd(message.payload()), message.signature());
+                new Sealed(origin, number, time, withLastByteChanged(message.payload()), message.signature());
             case TIME -> new Sealed(origin, number, time ^ 1, message.payload(), message.signature());
             case SIGNED_BY_NEIGHBOUR -> scene.signedBy(Scene.address(neighbour).host(), message);
             case SIGNED_BY_ALICE -> scene.signedBy(Scene.ALICE, message);
@@ -65,7 +65,7 @@ public enum Forgery {
                 });
     }
 
-    private static Bytes withOtherEnd(Bytes bytes) {
+    private static Bytes withLastByteChanged(Bytes bytes) {
         byte[] changed = Arrays.copyOf(bytes.toArray(), Math.max(1, bytes.size()));
         changed[changed.length - 1] ^= 1;
         return Bytes.of(changed);

@@ -35,7 +35,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** The number of histories, for {@code tries} of a check. */
     public static final int COUNT = 104;
 
-    /** Stands for the rules S1 to S3, of the messages that a gate seals. */
+    /** Stands for the rules S1 to S3, about the messages that the subject seals. */
     public static final String SEALING = "S1";
 
     /** The lengths of waits, in milliseconds. Replay tokens hold the indexes. New histories shorten the last two. */
@@ -49,18 +49,18 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final long TOKENS_MAX = 4_500_000;
 
     /** Histories in which rate times milliseconds overflows an int. Each wait refills under {@link #TOKENS_MAX}. */
-    private static final List<List<Move>> PAUSES =
+    private static final List<List<Move>> OVERFLOW_HISTORIES =
             List.of(pause(1, 1, 1L << 31), pause(100_000, 3, 31_000), pause(3, 100_000, 31_000));
 
-    private static final int LARGE = 3;
+    private static final int LARGE_COUNT = 3;
     private static final int MESSAGES_MAX = 40;
     private static final int BURST_MAX = 12;
 
     /** The number of ordinary values at the start of {@link Leap} (small jumps) and {@link #WAITS} (short waits). */
-    private static final int USUAL = 5;
+    private static final int USUAL_COUNT = 5;
 
-    private static final Move SECOND = new Wait(1_000);
-    private static final Move MOMENT = new Wait(100);
+    private static final Move WAIT_A_SECOND = new Wait(1_000);
+    private static final Move SHORT_WAIT = new Wait(100);
     private static final Move NEXT_OF_BOB = new Message(Scene.BOB, Leap.NEXT);
 
     @Override
@@ -68,11 +68,14 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return Scripts.of("seal history", Histories::history);
     }
 
+    /** By the number of the draw: random histories, then the overflow ones, the clock starts, and the large ones. */
     private static List<Move> history(Draw draw) {
-        int untilLarge = COUNT - LARGE - draw.number();
+        int untilLarge = COUNT - LARGE_COUNT - draw.number();
         int untilClockStarts = untilLarge - CLOCK_STARTS.size();
         if (untilClockStarts > 0) {
-            return untilClockStarts > PAUSES.size() ? any(draw) : PAUSES.get(untilClockStarts - 1);
+            return untilClockStarts > OVERFLOW_HISTORIES.size()
+                    ? randomHistory(draw)
+                    : OVERFLOW_HISTORIES.get(untilClockStarts - 1);
         }
         return untilLarge > 0 ? startingAt(CLOCK_STARTS.get(CLOCK_STARTS.size() - untilLarge), draw) : large(draw);
     }
@@ -97,16 +100,16 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** The first messages come before any time passes, which reveals how full a new token bucket is. */
     private static List<Move> startingAt(long millis, Draw draw) {
         List<Move> moves = new ArrayList<>(List.of(new ClockStart(millis), new Burst(Scene.BOB, BURST_MAX + 1)));
-        moves.addAll(any(draw));
+        moves.addAll(randomHistory(draw));
         return moves;
     }
 
     /** Returns a separate series of random histories, none of them large. */
     public static Arbitrary<List<Move>> mixed() {
-        return Scripts.of("seal mixed", Histories::any);
+        return Scripts.of("seal mixed", Histories::randomHistory);
     }
 
-    private static List<Move> any(Draw draw) {
+    private static List<Move> randomHistory(Draw draw) {
         List<Move> moves = new ArrayList<>(List.of(
                 new Window(draw.of(1, 2, 5, 32, 33, 63, 64, 65, 100, 128, 1_000, 1_024)),
                 new MaxAge(draw.of(1, 750, 1_500, 30_000, 3_600_000)),
@@ -136,17 +139,17 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         }
         int firstNeighbour = draw.of(0, 0, 3, 5, ParticipantNames.NEIGHBOURS.size() - 3);
         int origins = draw.of(1, 2, 2, 3, 6);
-        boolean odd = draw.oneIn(2);
+        boolean withEdgeCases = draw.oneIn(2);
         moves.addAll(draw.steps(MESSAGES_MAX + draw.number() / 2, () -> {
             Kind kind = draw.of(mix);
-            int choice = kind == Kind.BURST ? burst + 1 : choice(draw, kind, odd);
+            int choice = kind == Kind.BURST ? burst + 1 : choice(draw, kind, withEdgeCases);
             int who = kind == Kind.NEIGHBOUR ? firstNeighbour + draw.below(3) : first + draw.below(origins);
             return new Row(kind.name(), who, choice).move();
         }));
         return withAffordableWaits(moves, rates);
     }
 
-    /** Shortens each wait until it takes at most half of the time that is left. */
+    /** Shortens each wait to at most half of the remaining time budget, in which {@link #TOKENS_MAX} tokens refill. */
     private static List<Move> withAffordableWaits(List<Move> moves, SealConfig rates) {
         long neighbours = 1
                 + moves.stream().filter(Neighbour.class::isInstance).distinct().count();
@@ -165,16 +168,16 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return shortened;
     }
 
-    private static int choice(Draw draw, Kind kind, boolean odd) {
+    private static int choice(Draw draw, Kind kind, boolean withEdgeCases) {
         int leaps = Leap.values().length;
         return switch (kind) {
-            case WAIT -> draw.below(odd ? WAITS.size() : USUAL + 2);
+            case WAIT -> draw.below(withEdgeCases ? WAITS.size() : USUAL_COUNT + 2);
             case AGE -> draw.below(Age.values().length);
             case FORGE -> draw.below(Forgery.values().length);
             case PAYLOAD -> draw.below(Payload.HUGE.ordinal());
-            case MESSAGE -> draw.below(draw.oneIn(2) ? USUAL : odd ? leaps : leaps - USUAL);
+            case MESSAGE -> draw.below(draw.oneIn(2) ? USUAL_COUNT : withEdgeCases ? leaps : leaps - USUAL_COUNT);
             case SEAL -> 1;
-            default -> draw.below(USUAL);
+            default -> draw.below(USUAL_COUNT);
         };
     }
 
@@ -185,9 +188,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static List<Move> sweep() {
         List<Move> moves = new ArrayList<>(List.of(new Neighbour(Scene.CAROL)));
         for (Forgery way : List.of(Forgery.SIGNED_BY_NEIGHBOUR, Forgery.SIGNED_BY_ALICE, Forgery.SIGNED_BY_DAVE)) {
-            moves.addAll(List.of(NEXT_OF_BOB, SECOND, new Forge(way), NEXT_OF_BOB, SECOND));
+            moves.addAll(List.of(NEXT_OF_BOB, WAIT_A_SECOND, new Forge(way), NEXT_OF_BOB, WAIT_A_SECOND));
         }
-        Stream.of(Leap.values()).forEach(leap -> moves.addAll(List.of(new Message(Scene.BOB, leap), SECOND)));
+        Stream.of(Leap.values()).forEach(leap -> moves.addAll(List.of(new Message(Scene.BOB, leap), WAIT_A_SECOND)));
         ParticipantNames.ORIGINS.forEach(origin -> moves.add(new Message(origin, Leap.NEXT)));
         return moves;
     }
@@ -203,10 +206,10 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             moves.add(new Crowd(Awkward.MANY, many + Awkward.SIZES.get(0)));
             moves.add(new Crowd(2, Awkward.SIZES.get(0)));
         } else if (which == 1) {
-            moves.addAll(List.of(new Burst(Scene.BOB, many + 1), MOMENT, new Burst(Scene.BOB, many / 9)));
+            moves.addAll(List.of(new Burst(Scene.BOB, many + 1), SHORT_WAIT, new Burst(Scene.BOB, many / 9)));
         } else {
             for (int round = 0; round < Awkward.MANY / 2; round++) {
-                moves.addAll(List.of(MOMENT, NEXT_OF_BOB, new Sealing(2)));
+                moves.addAll(List.of(SHORT_WAIT, NEXT_OF_BOB, new Sealing(2)));
             }
             moves.addAll(List.of(new Wait(2_500), new Saying(Payload.HUGE), new Sealing(1)));
             moves.addAll(List.of(new Forge(Forgery.END_OF_PAYLOAD), NEXT_OF_BOB));
@@ -216,7 +219,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** Returns a trial under all rules. It is marked as large, so it runs once: a gate has no state to inspect. */
+    /** Returns a trial under all rules. It is marked as large, so it runs once: a subject has no state to inspect. */
     public static Trial trial(List<Move> history) {
         return trial(history, Scene::demandBasics);
     }

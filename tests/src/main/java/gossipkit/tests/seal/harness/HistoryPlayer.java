@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Plays a "seal" history on alice's gate (the subject), and stops at the first wrong verdict. */
+/** Plays a "seal" history on alice, who runs the subject, and stops at the first wrong verdict. */
 final class HistoryPlayer {
 
     /** After this time, waits are capped, so that the nanoseconds since 1970 still fit into a long. */
@@ -37,9 +37,9 @@ final class HistoryPlayer {
     private final List<Move> history;
     private final Referee referee;
     private final Scene scene;
-    private final ObservedGate gate;
+    private final ObservedGate alice;
     private final List<Sealed> sealed = new ArrayList<>();
-    private Sealed lastBrought;
+    private Sealed lastDelivered;
     private boolean sealsWrongly;
     private String neighbour = Scene.BOB;
     private Age age = Age.NONE;
@@ -67,7 +67,7 @@ final class HistoryPlayer {
                         .distinct()
                         .toList(),
                 first(ClockStart.class).map(ClockStart::millis).orElse(Time.USUAL_BEGIN_MILLIS));
-        gate = scene.gate(Scene.ALICE);
+        alice = scene.gate(Scene.ALICE);
     }
 
     /** Plays the history. A call that throws fails only rule R1, not every rule that histories test. */
@@ -101,9 +101,9 @@ final class HistoryPlayer {
         } else if (move instanceof Message message) {
             send(message);
         } else if (move instanceof Again again && !sealed.isEmpty()) {
-            bring(sealed.get(Math.max(0, sealed.size() - 1 - again.back())));
-        } else if (move instanceof Copy && lastBrought != null) {
-            bring(lastBrought);
+            deliver(sealed.get(Math.max(0, sealed.size() - 1 - again.back())));
+        } else if (move instanceof Copy && lastDelivered != null) {
+            deliver(lastDelivered);
         }
     }
 
@@ -111,7 +111,7 @@ final class HistoryPlayer {
     private void seal() {
         try {
             if (!sealsWrongly) {
-                sealed.add(gate.demandSealed(payload.bytes()));
+                sealed.add(alice.demandSealed(payload.bytes()));
             }
         } catch (RuleBroken broken) {
             sealsWrongly = true;
@@ -121,18 +121,18 @@ final class HistoryPlayer {
 
     private void send(Message move) {
         SealConfig config = scene.config();
-        long number = move.leap().from(gate.highestAccepted(move.origin()).orElse(Traffic.FIRST), config.window());
+        long number = move.leap().from(alice.highestAccepted(move.origin()).orElse(Traffic.FIRST), config.window());
         // No message can be older than 1970.
         long ageMillis = Math.min(age.millis(config.maxAge().toMillis(), scene.nowMillis()), scene.nowMillis());
         age = Age.NONE;
         sealed.add(scene.message(move.origin(), number, payload.bytes(), ageMillis));
-        bring(sealed.get(sealed.size() - 1));
+        deliver(sealed.get(sealed.size() - 1));
     }
 
-    private void bring(Sealed genuine) {
-        lastBrought = forgery.of(genuine, neighbour, scene);
+    private void deliver(Sealed genuine) {
+        lastDelivered = forgery.of(genuine, neighbour, scene);
         forgery = Forgery.NONE;
-        gate.judge(neighbour, lastBrought)
+        alice.judge(neighbour, lastDelivered)
                 .ifPresent(broken -> referee.stop(Concern.ofRule(broken.rule()).task(), broken));
     }
 }

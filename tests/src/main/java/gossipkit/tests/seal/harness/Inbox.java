@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records, for the guarantees of "seal", which messages alice accepts. All members run the subject, called their gate.
+ * Records, for the guarantees of "seal", which messages alice accepts. All members run the subject.
  * Mallory is the attacker. No rule is checked: it only matters whether a message is accepted.
  */
 public final class Inbox {
@@ -40,18 +40,18 @@ public final class Inbox {
         }
     }
 
-    private static final long FAR = 1_000;
+    private static final long NUMBER_SHIFT = 1_000;
     private static final long MOMENT_MILLIS = 100;
     private static final long HOUR_MILLIS = 3_600_000;
 
     /** A time in 2027, which no int holds. */
     private static final long REAL_TIME_MILLIS = 1_800_000_000_000L;
 
-    /** Stands for the message of a gate that returns null. */
-    private static final Sealed NOTHING = new Sealed("nobody", 0, 0, Bytes.of(), Bytes.of());
+    /** Stands for the message of a subject that returns null. */
+    private static final Sealed NULL_SUBSTITUTE = new Sealed("nobody", 0, 0, Bytes.of(), Bytes.of());
 
     private final Scene scene;
-    private final Map<String, ObservedGate> gates = new HashMap<>();
+    private final Map<String, ObservedGate> members = new HashMap<>();
     private final List<Packet> accepted = new ArrayList<>();
 
     public Inbox(SealConfig config) {
@@ -72,23 +72,23 @@ public final class Inbox {
         scene.pass(millis);
     }
 
-    /** Creates the member's gate now, instead of when it first seals. */
+    /** Creates the member now, instead of when it first seals. */
     public void start(String member) {
-        gates.put(member, scene.gate(member));
+        members.put(member, scene.gate(member));
     }
 
     /** Starts a member whose clock is ahead of alice's, or behind it if the number is negative. */
     public void startAhead(String member, long aheadMillis) {
-        gates.put(member, scene.gateAhead(member, aheadMillis));
+        members.put(member, scene.gateAhead(member, aheadMillis));
     }
 
     public void restart(String member) {
-        gates.put(member, scene.restart(member));
+        members.put(member, scene.restart(member));
     }
 
     public Packet seal(String member, String text) {
-        ObservedGate gate = gates.computeIfAbsent(member, scene::gate);
-        return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NOTHING), MessageProvenance.ORIGIN);
+        ObservedGate gate = members.computeIfAbsent(member, scene::gate);
+        return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NULL_SUBSTITUTE), MessageProvenance.ORIGIN);
     }
 
     /** Seals a message in the member's name, but with the signer's key. */
@@ -96,7 +96,7 @@ public final class Inbox {
         Map<String, Bytes> keys = new TreeMap<>(scene.keyring(member).keys());
         keys.put(member, Scene.keyOf(signer));
         Sealed message = scene.untoldGate(new Keyring(member, keys)).seal(Bytes.utf8(text));
-        return new Packet(message == null ? NOTHING : message, MessageProvenance.signedBy(signer));
+        return new Packet(message == null ? NULL_SUBSTITUTE : message, MessageProvenance.signedBy(signer));
     }
 
     /** A message that bob has sealed for another cluster with the same keys. */
@@ -110,8 +110,8 @@ public final class Inbox {
         Sealed real = packet.message;
         Sealed message = new Sealed(
                 field == Field.ORIGIN ? Scene.DAVE : real.origin(),
-                field == Field.NUMBER ? other(real.number(), FAR) : real.number(),
-                field == Field.TIME ? other(real.timeMillis(), 1) : real.timeMillis(),
+                field == Field.NUMBER ? shifted(real.number(), NUMBER_SHIFT) : real.number(),
+                field == Field.TIME ? shifted(real.timeMillis(), 1) : real.timeMillis(),
                 field == Field.PAYLOAD ? Bytes.utf8("node3 leaves") : real.payload(),
                 field == Field.SIGNATURE ? Bytes.of() : real.signature());
         return new Packet(message, MessageProvenance.changed(field.name().toLowerCase(Locale.ROOT)));
@@ -120,7 +120,7 @@ public final class Inbox {
     /** A message in which mallory has moved the time ahead by an hour. */
     public static Packet postdated(Packet packet) {
         Sealed real = packet.message;
-        long time = other(real.timeMillis(), HOUR_MILLIS);
+        long time = shifted(real.timeMillis(), HOUR_MILLIS);
         return new Packet(
                 new Sealed(real.origin(), real.number(), time, real.payload(), real.signature()),
                 MessageProvenance.changed("time"));
@@ -132,7 +132,7 @@ public final class Inbox {
     }
 
     /** Adds the distance, or subtracts it if the sum would overflow. */
-    private static long other(long value, long distance) {
+    private static long shifted(long value, long distance) {
         return value <= Long.MAX_VALUE - distance ? value + distance : value - distance;
     }
 
@@ -149,11 +149,11 @@ public final class Inbox {
 
     /** A neighbour brings a message to another member than alice. The verdict does not count. */
     public void bringTo(String member, String neighbour, Packet packet) {
-        gates.get(member).admit(neighbour, packet.message, () -> packet.source);
+        members.get(member).admit(neighbour, packet.message, () -> packet.source);
     }
 
     private Verdict admit(String neighbour, Packet packet) {
-        Verdict verdict = gates.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source);
+        Verdict verdict = members.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source);
         if (verdict == Verdict.ACCEPTED) {
             accepted.add(packet);
         }
@@ -189,12 +189,10 @@ public final class Inbox {
         return packets.stream().filter(packet -> !accepted.contains(packet)).count();
     }
 
-    /** How many forged messages have been accepted. */
     public long forgeries() {
         return accepted.stream().filter(packet -> packet.source.forged()).count();
     }
 
-    /** How often a message has been accepted that was accepted before. */
     public long repetitions() {
         return accepted.size() - accepted.stream().distinct().count();
     }

@@ -32,15 +32,16 @@ public enum Leap {
     TO_ZERO(0, -Long.MAX_VALUE);
 
     private final int halfWindows;
-    private final long more;
+    private final long offset;
 
-    Leap(int halfWindows, long more) {
+    /** The distance is {@code halfWindows * window / 2 + offset}. The result stays within 0 and Long.MAX_VALUE. */
+    Leap(int halfWindows, long offset) {
         this.halfWindows = halfWindows;
-        this.more = more;
+        this.offset = offset;
     }
 
     long from(long highest, int window) {
-        long step = halfWindows * window / 2 + more;
+        long step = halfWindows * window / 2 + offset;
         return step > Long.MAX_VALUE - highest ? Long.MAX_VALUE : Math.max(0, highest + step);
     }
 

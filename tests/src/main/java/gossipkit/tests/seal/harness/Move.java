@@ -11,10 +11,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** One step of a "seal" history, played on alice's gate (the subject). Replay tokens hold moves: do not change them. */
+/**
+ * One step of a "seal" history, played on alice, who runs the subject. Replay tokens hold moves: do not change them.
+ * The settings, from {@link Window} to {@link ClockStart}, apply to the whole history.
+ */
 public sealed interface Move extends Simplifiable<Move>, OldMove {
 
-    /** Sets the size of the replay window for the whole history. */
+    /** The size of the replay window. */
     record Window(int size) implements Move {
 
         @Override
@@ -28,7 +31,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Sets maxAge for the whole history. */
     record MaxAge(int millis) implements Move {
 
         @Override
@@ -37,7 +39,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Sets peerRate for the whole history. */
     record PeerRate(int tokens) implements Move {
 
         @Override
@@ -46,7 +47,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Sets totalRate for the whole history. */
     record TotalRate(int tokens) implements Move {
 
         @Override
@@ -55,7 +55,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Sets the cluster's name for the whole history. */
     record Cluster(String name) implements Move {
 
         @Override
@@ -64,7 +63,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Sets the time at which the gate is created. */
+    /** Sets the time at which alice is created. */
     record ClockStart(long millis) implements Move {
 
         @Override

@@ -18,8 +18,8 @@ final class ParticipantNames {
     private static final Set<String> STRANGERS = Set.of(Scene.MALLORY, "BOB", "bob ");
 
     /**
-     * After bob and carol: on bob's host, with equal hash codes, equal but for case, equal if host and port run
-     * together, alice's own, and a stranger's.
+     * Bob and carol, then addresses that careless code confuses: on bob's host, with equal hash codes, equal but for
+     * case, equal if host and port are joined. Last come alice's own host, and a stranger.
      */
     static final List<String> NEIGHBOURS = List.of(
             Scene.BOB,

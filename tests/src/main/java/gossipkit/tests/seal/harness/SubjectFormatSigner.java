@@ -22,8 +22,10 @@ final class SubjectFormatSigner {
 
     private final Scene scene;
     private final Signing signing;
-    private final boolean usesGates;
-    private final long numberAboveClock;
+    private final boolean sealsWithSubject;
+    /** The subject's first message number minus its start time. */
+    private final long numberOffset;
+
     private final Map<Sealed, String> signers = new HashMap<>();
 
     SubjectFormatSigner(Scene scene) {
@@ -33,8 +35,8 @@ final class SubjectFormatSigner {
         Sealed sample = sample(scene);
         boolean hasOwnFormat = !Signing.RULE.fits(keys, cluster, sample) && isAccepted(sample);
         signing = hasOwnFormat ? Signing.find(keys, cluster, sample) : Signing.RULE;
-        numberAboveClock = sample.number() - PROBE.number();
-        usesGates = hasOwnFormat && signing.equals(Signing.RULE) && Math.abs(numberAboveClock) <= 1;
+        numberOffset = sample.number() - PROBE.number();
+        sealsWithSubject = hasOwnFormat && signing.equals(Signing.RULE) && Math.abs(numberOffset) <= 1;
     }
 
     /** A message that the class under test has sealed for bob. */
@@ -43,23 +45,23 @@ final class SubjectFormatSigner {
     }
 
     private boolean isAccepted(Sealed sample) {
-        Seal gate = Subject.make(Seal.class, scene.keyring(Scene.ALICE), scene.config(), new Time(sample.timeMillis()));
-        return gate.admit(Scene.address(Scene.BOB), sample) == Verdict.ACCEPTED;
+        Seal peer = Subject.make(Seal.class, scene.keyring(Scene.ALICE), scene.config(), new Time(sample.timeMillis()));
+        return peer.admit(Scene.address(Scene.BOB), sample) == Verdict.ACCEPTED;
     }
 
     /** Seals with a new instance of the subject, whose start time decides the message number (rule S4). */
     private static Sealed seal(Keyring keys, SealConfig config, long startMillis, Sealed plain) {
         Time clock = new Time(startMillis);
-        Seal gate = Subject.make(Seal.class, keys, config, clock);
+        Seal sealer = Subject.make(Seal.class, keys, config, clock);
         clock.pass(plain.timeMillis() - startMillis);
-        return Objects.requireNonNullElse(gate.seal(plain.payload()), plain);
+        return Objects.requireNonNullElse(sealer.seal(plain.payload()), plain);
     }
 
     /** Signs a message with the key of somebody who need not be its origin. */
     Sealed sign(String signer, String cluster, Sealed message) {
         Keyring keys = new Keyring(message.origin(), Map.of(message.origin(), Scene.keyOf(signer)));
-        if (usesGates) {
-            Sealed own = seal(keys, scene.config().withCluster(cluster), message.number() - numberAboveClock, message);
+        if (sealsWithSubject) {
+            Sealed own = seal(keys, scene.config().withCluster(cluster), message.number() - numberOffset, message);
             if (own.equals(Scene.withSignature(message, own.signature()))) {
                 if (cluster.equals(scene.config().cluster())) {
                     signers.put(own, signer);

@@ -18,7 +18,7 @@ final class AwkwardRuns {
         List<String> elements = elements(draw);
         OpeningSteps opening = OpeningSteps.of(draw, elements.get(0));
         List<Step> steps = new ArrayList<>(opening.steps());
-        steps.addAll(any(draw, opening.replicas(), elements, draw.between(35, 65) - steps.size()));
+        steps.addAll(random(draw, opening.replicas(), elements, draw.between(35, 65) - steps.size()));
         return steps;
     }
 
@@ -34,15 +34,15 @@ final class AwkwardRuns {
         return elements;
     }
 
-    private static List<Step> any(Draw draw, List<String> replicas, List<String> elements, int length) {
+    private static List<Step> random(Draw draw, List<String> replicas, List<String> elements, int length) {
         List<Action> mix = new ArrayList<>(draw.mix(List.of(
                 Action.ADD, Action.ADD, Action.ADD, Action.REMOVE, Action.REMOVE, Action.INCREMENT, Action.DECREMENT)));
         mix.addAll(Collections.nCopies(mix.size() / 2, Action.MERGE));
         Stream.of(Action.RESTART, Action.RESTART, Action.RESTART_LATER, Action.RESTART_BARELY)
                 .filter(action -> draw.oneIn(2))
                 .forEach(mix::add);
-        int wholeStates = draw.of(1, 4, 20, 1_000);
-        int boxes = draw.of(3, Step.BOXES, 2 * Step.BOXES);
+        int wholeStateOneIn = draw.of(1, 4, 20, 1_000);
+        int messageBoxes = draw.of(3, Step.BOXES, 2 * Step.BOXES);
         boolean manyDots = draw.oneIn(4);
         List<String> callers = draw.mix(replicas);
         List<String> favourites = draw.mix(elements);
@@ -50,16 +50,16 @@ final class AwkwardRuns {
         while (steps.size() < length) {
             Action action = draw.of(mix);
             String replica = draw.of(action == Action.MERGE ? replicas : callers);
-            int box = draw.below(boxes);
+            int box = draw.below(messageBoxes);
             if (draw.oneIn(25)) {
                 steps.addAll(ConcurrentEdits.any(draw, replicas, elements).steps());
             } else if (action == Action.RESTART_LATER) {
                 int height = manyDots ? draw.of(8, 126) : draw.of(126, 254, 1_022, 9_900);
                 steps.add(new Step(action, replica, "", height, manyDots));
             } else {
-                steps.add(new Step(action, replica, draw.of(favourites), box, draw.oneIn(wholeStates)));
+                steps.add(new Step(action, replica, draw.of(favourites), box, draw.oneIn(wholeStateOneIn)));
             }
-            // As over a link that loses half of all messages.
+            // Half of all edits reach the next replica at once, as over a lossy link.
             if (action.edits() && draw.oneIn(2)) {
                 String next = replicas.get((replicas.indexOf(replica) + 1) % replicas.size());
                 steps.add(new Step(Action.MERGE, next, "", box, false));
@@ -73,7 +73,7 @@ final class AwkwardRuns {
         int many = Collections.max(Awkward.SIZES);
         List<Step> steps = new ArrayList<>();
         switch (draw.number()) {
-            case 0 -> steps.addAll(any(draw, List.of("a", "b", "c"), List.of("e1", "e2", "e3"), Awkward.MANY));
+            case 0 -> steps.addAll(random(draw, List.of("a", "b", "c"), List.of("e1", "e2", "e3"), Awkward.MANY));
             case 1 -> steps.add(new Step(Action.MANY_REPLICAS, "a", "e1", Awkward.MANY, false));
             case 2 -> {
                 steps.add(new Step(Action.EVEN_DOTS, "a", "", many, false));

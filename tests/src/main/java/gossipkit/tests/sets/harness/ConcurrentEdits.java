@@ -32,8 +32,8 @@ record ConcurrentEdits(Side one, Side other, boolean late) {
     }
 
     /**
-     * Returns the steps of one divergence for each pair of edits. Four consecutive turns cover all cases: one element
-     * or two, and states that arrive in time or late.
+     * Returns such a sequence for each pair of calls. Four consecutive values of {@code turn} cover all cases: one
+     * element or two, and states that arrive in time or late.
      */
     static List<Step> ofTurn(int turn, List<String> replicas, String element) {
         String second = turn % 2 == 0 ? element : element + "2";
@@ -46,7 +46,7 @@ record ConcurrentEdits(Side one, Side other, boolean late) {
                         new Side(replicas.get(0), element, calls.get(0)),
                         new Side(replicas.get(1), second, calls.get(1)),
                         turn / 2 % 2 == 0))
-                .flatMap(divergence -> divergence.steps().stream())
+                .flatMap(edits -> edits.steps().stream())
                 .toList();
     }
 
@@ -63,10 +63,10 @@ record ConcurrentEdits(Side one, Side other, boolean late) {
 
     /** States go into the message boxes 0 and 1. Deltas go into box 2, so that they do not overwrite a state. */
     private List<Step> both(Action ofOne, Action ofOther) {
-        boolean tells = ofOne == Action.TELL;
+        boolean sendsState = ofOne == Action.TELL;
         return List.of(
-                new Step(ofOne, one.replica(), one.element(), tells ? 0 : 2, tells),
-                new Step(ofOther, other.replica(), other.element(), tells ? 1 : 2, tells));
+                new Step(ofOne, one.replica(), one.element(), sendsState ? 0 : 2, sendsState),
+                new Step(ofOther, other.replica(), other.element(), sendsState ? 1 : 2, sendsState));
     }
 
     private List<Step> arrival(Action merge) {

@@ -34,7 +34,7 @@ record KnownCalls(Set<Call> surely, Set<Call> perhaps) {
         return addedBy(kept);
     }
 
-    /** A remove's delta omits dots that died earlier, so it counts only if the calls before it are known too. */
+    /** A remove's delta omits adds that were removed earlier, so it counts only if earlier calls are known too. */
     Set<String> surelyRemoved(List<KnownCalls> removals) {
         Set<Call> kept = new HashSet<>(perhaps);
         removals.stream().map(KnownCalls::surely).filter(surely::containsAll).forEach(kept::removeAll);

@@ -19,14 +19,14 @@ final class LargeStates {
             if (step.action() == Step.Action.MANY_REPLICAS) {
                 dots.put(new Dot("r" + number, 1), Optional.of(step.element()));
                 counts.put("r" + number, (long) number);
-            } else if (brings(step.action(), number)) {
+            } else if (includesDot(step.action(), number)) {
                 dots.put(new Dot("far", number), number <= Awkward.MANY ? Optional.of("e" + number) : Optional.empty());
             }
         }
         return new Meaning(dots, counts, Map.of());
     }
 
-    private static boolean brings(Step.Action action, int number) {
+    private static boolean includesDot(Step.Action action, int number) {
         return switch (action) {
             case ODD_DOTS -> number % 2 == 1;
             case EVEN_DOTS -> number % 2 == 0;

@@ -45,15 +45,15 @@ record OpeningSteps(List<String> replicas, List<Step> steps) {
         return new OpeningSteps(names, steps);
     }
 
-    /** The receiver comes to hold several dots of one replica with one element, and ends them all in one call. */
-    private static OpeningSteps lostRemovals(List<String> names, String element, Action ending) {
+    /** The receiver misses the removals, so it holds three adds of one element. One call then replaces them all. */
+    private static OpeningSteps lostRemovals(List<String> names, String element, Action lastCall) {
         List<Step> steps = new ArrayList<>();
         for (int round = 0; round < 3; round++) {
             steps.add(delta(Action.ADD, names.get(0), element, 0));
             steps.add(delta(Action.MERGE, names.get(1), "", 0));
             steps.add(delta(Action.REMOVE, names.get(0), element, 1));
         }
-        steps.add(delta(ending, names.get(1), element, 0));
+        steps.add(delta(lastCall, names.get(1), element, 0));
         return new OpeningSteps(names, steps);
     }
 

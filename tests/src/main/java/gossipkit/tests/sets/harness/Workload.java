@@ -14,10 +14,8 @@ public final class Workload {
 
     private static final int RACES = 8;
 
-    /** Four runs for each race. */
     private static final int RANDOM_RUNS = 4 * RACES;
 
-    /** The random runs, and three fixed ones. */
     public static final int RUNS = RANDOM_RUNS + 3;
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
@@ -61,7 +59,7 @@ public final class Workload {
             case 0 -> new Workload(true).similarElements();
             case 1 -> new Workload(true).burst();
             case 2 -> new Workload(false).partlyOutdated();
-            default -> new Workload(draw.number() % RANDOM_RUNS >= RANDOM_RUNS / 2).write(draw);
+            default -> new Workload(draw.number() % RANDOM_RUNS >= RANDOM_RUNS / 2).randomRun(draw);
         });
     }
 
@@ -79,13 +77,13 @@ public final class Workload {
         for (int number = 1; number <= 12; number++) {
             add("a", "item" + number);
             if (number % 4 == 0) {
-                tell("a", "b");
+                sendAndReceive("a", "b");
             }
         }
         remove("b", "item8");
         step(Action.RESTART, "b", "");
         step(Action.SEND_STATE, "b", "");
-        tell("b", "a");
+        sendAndReceive("b", "a");
         remove("a", "item10");
         add("a", MILK);
         step(Action.SEND_STATE, "a", "");
@@ -96,7 +94,7 @@ public final class Workload {
     private List<Step> partlyOutdated() {
         for (String replica : List.of("a", "c")) {
             countAndAdd(replica, MILK);
-            tell(replica, "b");
+            sendAndReceive(replica, "b");
             countAndAdd(replica, BREAD);
         }
         countAndAdd("b", "soup");
@@ -111,7 +109,7 @@ public final class Workload {
         add(replica, element);
     }
 
-    private List<Step> write(Draw draw) {
+    private List<Step> randomRun(Draw draw) {
         step(Action.RELAY, "a", "");
         for (int step = 0; step < RANDOM_STEPS; step++) {
             List<String> replicas = shuffled(draw);
@@ -119,7 +117,7 @@ public final class Workload {
                 case 0 -> add(replicas.get(0), draw.of(List.of("salt", "tea")));
                 case 1 -> remove(replicas.get(0), "salt");
                 case 2 -> step(Action.INCREMENT, replicas.get(0), "");
-                default -> tell(replicas.get(0), replicas.get(1));
+                default -> sendAndReceive(replicas.get(0), replicas.get(1));
             }
         }
         String here = shuffled(draw).get(0);
@@ -143,9 +141,9 @@ public final class Workload {
 
     /** The removal is the only change that the second replica has to send back. */
     private void removedElsewhere(String here, String there) {
-        tell(there, here);
+        sendAndReceive(there, here);
         add(here, MILK);
-        tell(here, there);
+        sendAndReceive(here, there);
         remove(there, MILK);
     }
 
@@ -154,14 +152,14 @@ public final class Workload {
         add(here, BREAD);
         add(here, MILK);
         remove(here, MILK);
-        tell(here, there);
+        sendAndReceive(here, there);
         add(here, "soup");
     }
 
     /** Milk is added again while it is removed, and bread after it was removed. */
     private void addedAgain(String here, String there) {
         add(here, MILK);
-        tell(here, there);
+        sendAndReceive(here, there);
         add(here, BREAD);
         remove(here, BREAD);
         remove(here, MILK);
@@ -173,17 +171,17 @@ public final class Workload {
         add(here, MILK);
         add(here, MILK);
         add(there, MILK);
-        tell(there, here);
+        sendAndReceive(there, here);
         remove(here, MILK);
     }
 
     /** Whichever of two adds a merge might forget, the removal of the other one shows it. */
     private void removeHasSeenOneAdd(String here, String there) {
         addAtBoth(here, there, MILK);
-        tell(here, there);
+        sendAndReceive(here, there);
         remove(here, MILK);
         addAtBoth(here, there, BREAD);
-        tell(there, here);
+        sendAndReceive(there, here);
         remove(there, BREAD);
     }
 
@@ -204,7 +202,7 @@ public final class Workload {
         step(Action.INCREMENT, here, "");
         step(Action.INCREMENT, there, "");
         step(Action.INCREMENT, there, "");
-        tell(here, there);
+        sendAndReceive(here, there);
         step(Action.DECREMENT, here, "");
         step(Action.DECREMENT, here, "");
         step(Action.DECREMENT, there, "");
@@ -216,7 +214,7 @@ public final class Workload {
             step(Action.INCREMENT, here, "");
             step(Action.DECREMENT, here, "");
             add(here, element);
-            tell(here, there);
+            sendAndReceive(here, there);
             remove(here, MILK);
             step(Action.RESTART, here, "");
         }
@@ -235,7 +233,7 @@ public final class Workload {
         step(Action.REMOVE, replica, element);
     }
 
-    private void tell(String from, String to) {
+    private void sendAndReceive(String from, String to) {
         sendState(from);
         step(Action.RECEIVE, to, from);
     }

@@ -56,8 +56,7 @@ public final class WorkloadRun {
         SetReplica replica;
         Set<String> held = Set.of();
 
-        /** Whether the replica has made a call that it has not yet sent in any message. */
-        boolean hasNews;
+        boolean hasUnsentCall;
 
         Node(String id) {
             name = "replica " + id;
@@ -106,7 +105,7 @@ public final class WorkloadRun {
                 second.replica.merge(message.state());
             }
             second.heard.learn(message.heard());
-            inspect(second);
+            checkReplica(second);
         };
     }
 
@@ -122,21 +121,21 @@ public final class WorkloadRun {
             case INCREMENT -> node.replica.increment();
             default -> node.replica.decrement();
         };
-        inspect(node);
+        checkReplica(node);
         if (sendsDelta) {
             send(node, Objects.requireNonNullElse(delta, SetState.empty()), call);
         } else {
-            node.hasNews = true;
+            node.hasUnsentCall = true;
         }
     }
 
     private void sendState(Node node) {
         send(node, node.replica.state(), node.heard.surely());
-        node.hasNews = false;
+        node.hasUnsentCall = false;
     }
 
-    private void send(Node from, SetState state, Set<KnownCalls.Call> told) {
-        Message message = new Message(from, state, new KnownCalls(Set.copyOf(told), Set.copyOf(from.heard.perhaps())));
+    private void send(Node from, SetState state, Set<KnownCalls.Call> sent) {
+        Message message = new Message(from, state, new KnownCalls(Set.copyOf(sent), Set.copyOf(from.heard.perhaps())));
         messages.add(message);
         relay.accept(message);
     }
@@ -144,13 +143,13 @@ public final class WorkloadRun {
     private void receive(Node node, Message message) {
         node.replica.merge(message.state());
         node.heard.learn(message.heard());
-        inspect(node);
+        checkReplica(node);
     }
 
     /** Delivers every message to all other replicas, even if it has arrived before. */
     private void deliverAll() {
         if (nodes.size() > 1) {
-            nodes.values().stream().filter(node -> node.hasNews).forEach(this::sendState);
+            nodes.values().stream().filter(node -> node.hasUnsentCall).forEach(this::sendState);
         }
         for (int index = messages.size() - 1; index >= 0; index--) {
             Message message = messages.get(index);
@@ -158,20 +157,22 @@ public final class WorkloadRun {
         }
     }
 
-    private void inspect(Node node) {
+    private void checkReplica(Node node) {
         node.held = new TreeSet<>(node.replica.elements());
         Set<String> lost = node.heard.surelyPresent(removals);
         lost.removeAll(node.held);
         Set<String> stale = node.heard.surelyRemoved(removals);
         stale.retainAll(node.held);
-        note(Fault.LOST, node.name + " lacks " + text(lost) + ", whose add no remove has seen. Lost", lost.size());
-        note(Fault.STALE, node.name + " holds " + text(stale) + " after the removal. Such elements", stale.size());
+        recordOrThrow(
+                Fault.LOST, node.name + " lacks " + text(lost) + ", whose add no remove has seen. Lost", lost.size());
+        recordOrThrow(
+                Fault.STALE, node.name + " holds " + text(stale) + " after the removal. Such elements", stale.size());
         if (node.heard.surely().equals(node.heard.perhaps())) {
             long counter = node.replica.counter();
             long total = node.heard.count(Action.INCREMENT) - node.heard.count(Action.DECREMENT);
             String what = node.name + " counts " + counter
                     + ", but the increments and decrements that have reached it add up to " + total;
-            note(Fault.MISCOUNTED, what + ". Difference", Math.abs(counter - total));
+            recordOrThrow(Fault.MISCOUNTED, what + ". Difference", Math.abs(counter - total));
         }
     }
 
@@ -181,14 +182,14 @@ public final class WorkloadRun {
                 .map(node -> node.name + " holds " + text(node.held))
                 .toList();
         String what = "after all messages arrived, " + first.name + " holds " + text(first.held) + ", but ";
-        note(Fault.DIVERGED, what + String.join(" and ", others) + ". Replicas that differ", others.size());
+        recordOrThrow(Fault.DIVERGED, what + String.join(" and ", others) + ". Replicas that differ", others.size());
     }
 
     private static String text(Set<String> elements) {
         return elements.stream().map(Contrast::element).toList().toString();
     }
 
-    private void note(Fault fault, String what, long count) {
+    private void recordOrThrow(Fault fault, String what, long count) {
         if (count != 0 && faults.add(fault) && fault == judged) {
             Measurement.of(what, count).demandNone();
         }

@@ -19,13 +19,13 @@ import java.util.stream.IntStream;
 /** The debrief of "sketch": compares error rates with their formulas, and shows how restarts repeat digest salts. */
 public final class LabExperiments implements Experiments {
 
-    private static final int STRANGERS = 100_000;
+    private static final int ABSENT = 100_000;
 
     /** The number of items in one call, which keeps the call far below its step limit. */
     private static final int BATCH = 5_000;
 
     private static final int SALTS = 40;
-    private static final int COUNTED = 1_000;
+    private static final int ITEM_COUNT = 1_000;
     private static final int MEMBERS = 200;
     private static final int ROUNDS = 6;
 
@@ -39,44 +39,44 @@ public final class LabExperiments implements Experiments {
 
     private static List<String> falsePositives() {
         Shape shape = SketchSettings.defaults().shape();
-        List<Item> strangers = Item.numbered("other", STRANGERS);
+        List<Item> neverAdded = Item.numbered("other", ABSENT);
         List<String> lines = new ArrayList<>(List.of(
-                "false positives among " + STRANGERS + " other items, in a filter of " + shape,
+                "false positives among " + ABSENT + " other items, in a filter of " + shape,
                 "the formula is (1 - e^(-kn/m))^k",
                 "",
                 "items  false positives  measured  formula"));
         for (int items : List.of(500, 1_000, 2_000, 5_000)) {
-            Sketch sketch = holding(SketchSettings.defaults(), Item.numbered("item", items));
+            Sketch sketch = sketchWith(SketchSettings.defaults(), Item.numbered("item", items));
             Filter filter = sketch.filter();
-            int positives = STRANGERS;
+            int positives = ABSENT;
             // One call of lacking does the work of many calls of mightContain.
-            for (int from = 0; from < STRANGERS; from += BATCH) {
-                positives -= sketch.lacking(filter, Item.setOf(strangers.subList(from, from + BATCH)))
+            for (int from = 0; from < ABSENT; from += BATCH) {
+                positives -= sketch.lacking(filter, Item.setOf(neverAdded.subList(from, from + BATCH)))
                         .size();
             }
             double setShare = 1 - StrictMath.exp(-(double) shape.hashes() * items / shape.bits());
             double formula = StrictMath.pow(setShare, shape.hashes());
             lines.add(format(
-                    "%-5d  %15d  %6.2f %%  %5.2f %%", items, positives, 100.0 * positives / STRANGERS, 100 * formula));
+                    "%-5d  %15d  %6.2f %%  %5.2f %%", items, positives, 100.0 * positives / ABSENT, 100 * formula));
         }
         return lines;
     }
 
     private static List<String> estimates() {
-        List<Item> items = Item.numbered("item", COUNTED);
+        List<Item> items = Item.numbered("item", ITEM_COUNT);
         List<String> lines = new ArrayList<>(List.of(
-                "estimates of " + COUNTED + " items, with " + SALTS + " salts for each precision",
+                "estimates of " + ITEM_COUNT + " items, with " + SALTS + " salts for each precision",
                 "the error is the root of the mean square, and the formula is 1.04 / sqrt(r)",
                 "",
                 "registers  lowest  highest  measured  formula"));
         for (int precision : List.of(4, 6, 8)) {
             SketchSettings settings = SketchSettings.defaults().withPrecision(precision);
             List<Long> estimates = IntStream.range(0, SALTS)
-                    .mapToObj(salt -> holding(settings.withSalt(salt), items).estimate())
+                    .mapToObj(salt -> sketchWith(settings.withSalt(salt), items).estimate())
                     .sorted()
                     .toList();
             double meanSquare = estimates.stream()
-                            .mapToDouble(estimate -> StrictMath.pow((double) estimate / COUNTED - 1, 2))
+                            .mapToDouble(estimate -> StrictMath.pow((double) estimate / ITEM_COUNT - 1, 2))
                             .sum()
                     / SALTS;
             int registers = 1 << precision;
@@ -108,7 +108,7 @@ public final class LabExperiments implements Experiments {
                 "",
                 "digests  one sketch  a new sketch each time"));
         for (int round = 1; round <= ROUNDS; round++) {
-            lines.add(format("%-7d  %10d  %22d", round, atLeast(round, running), atLeast(round, restarting)));
+            lines.add(format("%-7d  %10d  %22d", round, stillLacking(round, running), stillLacking(round, restarting)));
         }
         return lines;
     }
@@ -121,15 +121,15 @@ public final class LabExperiments implements Experiments {
         return rounds;
     }
 
-    private static long atLeast(int round, List<Integer> roundsHidden) {
+    private static long stillLacking(int round, List<Integer> roundsHidden) {
         return roundsHidden.stream().filter(rounds -> rounds >= round).count();
     }
 
     private static Sketch empty() {
-        return holding(SketchSettings.defaults(), List.of());
+        return sketchWith(SketchSettings.defaults(), List.of());
     }
 
-    private static Sketch holding(SketchSettings settings, List<Item> items) {
+    private static Sketch sketchWith(SketchSettings settings, List<Item> items) {
         Sketch sketch = Subject.make(Sketch.class, settings, Hasher.plain());
         items.forEach(item -> sketch.add(item.bytes()));
         return sketch;

@@ -13,7 +13,6 @@ import net.jqwik.api.Arbitrary;
 /** Generates the "sketch" histories that test {@code digest} and {@code lacking}. */
 public final class DigestHistories {
 
-    /** How many histories a check of {@link #digests} or {@link #answers} should take. */
     public static final int TRIES = 16;
 
     /** The number of histories in {@link #large}. */
@@ -23,22 +22,22 @@ public final class DigestHistories {
      * The shape for three items at a rate of 0.1. With it and a small salt, a buggy sketch may return its own filter as
      * the digest.
      */
-    private static final Shape OF_THREE = new Shape(15, 3);
+    private static final Shape SHAPE_FOR_THREE = new Shape(15, 3);
 
     private DigestHistories() {}
 
     /** Digests of sets that grow, shrink, change or stay, while the sketch is used for other things. */
     public static Arbitrary<List<Step>> digests() {
         return HistoryBuilder.all("digests", (script, draw) -> {
-            SketchSettings drawn = script.nextSettings();
+            SketchSettings next = script.nextSettings();
             SketchSettings settings = script.begin(
-                    draw.number() % 4 == 3 ? drawn.withShape(OF_THREE).withSalt(draw.number() / 4) : drawn);
+                    draw.number() % 4 == 3 ? next.withShape(SHAPE_FOR_THREE).withSalt(draw.number() / 4) : next);
             script.then(Step.add(script.plainItem()), Step.digest(script.some(3, script::plainItem), 0.1));
-            script.then(Step.digest(script.oddPair(draw.number()), 0.001));
-            // What a peer has shown before must not lead back to an earlier salt.
-            Step shown = Step.lacking(settings, List.of(), List.of());
+            script.then(Step.digest(script.similarPair(draw.number()), 0.001));
+            // Receiving a peer's digest must not make the sketch reuse a salt.
+            Step peerDigest = Step.lacking(settings, List.of(), List.of());
             Step own = Step.digest(List.of(), 0.1);
-            script.then(shown, own, shown, own);
+            script.then(peerDigest, own, peerDigest, own);
             script.fillTo(19, () -> {
                 List<Item> items = script.some(draw.of(0, 1, 2, 3, 3, 8), () -> anyItem(script, draw, settings));
                 double rate = draw.oneIn(3)
@@ -63,15 +62,15 @@ public final class DigestHistories {
     public static Arbitrary<List<Step>> answers() {
         return HistoryBuilder.all("answers", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
-            List<Item> pair = script.oddPair(draw.number());
+            List<Item> pair = script.similarPair(draw.number());
             SketchSettings roomy = settings.withShape(new Shape(200, 5));
             script.then(Step.lacking(roomy, pair.subList(0, 1), pair), Step.lacking(roomy, List.of(), pair));
             Item own = script.plainItem();
             script.then(Step.add(own), Step.lacking(settings, List.of(own), List.of(own, script.plainItem())));
             script.then(Step.lacking(roomy, pair, List.of(own)));
-            List<SketchSettings> kinds = new ArrayList<>(List.of(settings));
+            List<SketchSettings> usedSettings = new ArrayList<>(List.of(settings));
             script.fillTo(16, () -> {
-                SketchSettings last = kinds.get(kinds.size() - 1);
+                SketchSettings last = usedSettings.get(usedSettings.size() - 1);
                 SketchSettings kind = draw.of(List.of(
                         settings,
                         last,
@@ -79,7 +78,7 @@ public final class DigestHistories {
                         last.withShape(script.anyShape()),
                         last.withShape(
                                 new Shape(last.shape().bits(), script.anyShape().hashes()))));
-                kinds.add(kind);
+                usedSettings.add(kind);
                 List<Item> held = script.some(draw.of(0, 1, 1, 3, 3, 9), () -> anyItem(script, draw, kind));
                 List<Item> asked = new ArrayList<>(script.some(draw.of(0, 1, 4, 4), () -> anyItem(script, draw, kind)));
                 held.stream()
@@ -97,7 +96,7 @@ public final class DigestHistories {
 
     /**
      * A digest of more than 2^16 bits; an answer to one of 2^20 bits; and an answer of more than 10,000 items. The last
-     * two are separate calls, since a correct class may copy the digest's bytes for each position.
+     * two are separate calls, since correct code may copy the digest's bytes for each position.
      */
     public static Arbitrary<List<Step>> large() {
         return HistoryBuilder.all("large digest", (script, draw) -> {
@@ -109,7 +108,7 @@ public final class DigestHistories {
                 script.then(Step.lackingOfMany(kind, Awkward.SIZES.get(0)));
                 script.then(Step.lackingOfMany(kind.withShape(new Shape(2_000, 2)), 10_500));
             }
-            // More than a dozen steps are played only once.
+            // Pads the history to over a dozen steps, so that it is played only once.
             script.fillTo(13, () -> script.then(Step.add(script.plainItem())));
         });
     }
@@ -119,7 +118,7 @@ public final class DigestHistories {
             case 0, 1, 2 -> script.plainItem();
             case 3, 4 -> script.knownItem();
             case 5 -> script.awkward(kind.shape());
-            default -> script.twinOf(script.knownItem());
+            default -> script.collidingWith(script.knownItem());
         };
     }
 

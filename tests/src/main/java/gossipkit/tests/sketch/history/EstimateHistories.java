@@ -9,7 +9,6 @@ import net.jqwik.api.Arbitrary;
 /** Generates the "sketch" histories that test {@code estimate}. Most of them fill the registers by {@code merge}. */
 public final class EstimateHistories {
 
-    /** How many histories a check of {@link #ordinary} or {@link #smallRange} should take. */
     public static final int TRIES = 16;
 
     /** The number of histories in {@link #highRanks}. */
@@ -61,14 +60,14 @@ public final class EstimateHistories {
         return HistoryBuilder.all("small range", (script, draw) -> {
             int precision = 4 + draw.number() / 4 % 4 * 2;
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
-            int zeros = List.of(1, 0, 2, (1 << precision) / 8).get(draw.number() % 4);
-            if (zeros == 0) {
+            int emptyRegisters = List.of(1, 0, 2, (1 << precision) / 8).get(draw.number() % 4);
+            if (emptyRegisters == 0) {
                 script.then(Step.mergeEqual(settings, 1), Step.estimate());
             }
             script.then(
-                    Step.mergeBorder(settings, zeros, false),
+                    Step.mergeBorder(settings, emptyRegisters, false),
                     Step.estimate(),
-                    Step.mergeBorder(settings, zeros, true),
+                    Step.mergeBorder(settings, emptyRegisters, true),
                     Step.estimate(),
                     script.anyLoad(0.3, 3),
                     Step.estimate());
@@ -81,15 +80,15 @@ public final class EstimateHistories {
             int precision = List.of(4, 7, 10).get(draw.number() % 3);
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
             if (draw.number() < 3) {
-                climb(script, settings);
+                raiseRanksStepwise(script, settings);
             } else {
-                leap(script, draw, settings);
+                jumpToHighRanks(script, draw, settings);
             }
         });
     }
 
     /** Jumps from low ranks to high ones, so that a sum that is updated instead of recomputed loses its precision. */
-    private static void leap(HistoryBuilder script, Draw draw, SketchSettings settings) {
+    private static void jumpToHighRanks(HistoryBuilder script, Draw draw, SketchSettings settings) {
         int precision = settings.precision();
         script.then(Step.add(script.plainItem()), Step.estimate());
         if (draw.number() == 3) {
@@ -103,7 +102,7 @@ public final class EstimateHistories {
     }
 
     /** Estimates beyond every int, every exact double and every long. */
-    private static void climb(HistoryBuilder script, SketchSettings settings) {
+    private static void raiseRanksStepwise(HistoryBuilder script, SketchSettings settings) {
         int precision = settings.precision();
         for (int magnitude : List.of(20, 29, 31, 32, 33, 36, 44, 54, 62, 63, 64, 65)) {
             int rank = magnitude - precision;

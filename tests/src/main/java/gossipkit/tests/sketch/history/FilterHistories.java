@@ -22,7 +22,7 @@ public final class FilterHistories {
             List.of(new Shape(12_007, 3), new Shape(70_001, 32), new Shape(1 << 20, 32), new Shape((1 << 20) - 3, 9));
 
     /** Shapes with at least as many hashes as bits. An item's positions can still repeat before they cover all bits. */
-    private static final List<Shape> CROWDED =
+    private static final List<Shape> MANY_HASHES =
             List.of(new Shape(4, 4), new Shape(6, 7), new Shape(16, 32), new Shape(32, 32));
 
     private FilterHistories() {}
@@ -30,17 +30,17 @@ public final class FilterHistories {
     /** Small filters, some of which fill up. */
     public static Arbitrary<List<Step>> ordinary() {
         return HistoryBuilder.all("filter", (script, draw) -> {
-            SketchSettings drawn = script.nextSettings();
-            if (draw.number() >= ORDINARY - CROWDED.size()) {
-                crowded(script, draw, drawn.withShape(CROWDED.get(draw.number() % CROWDED.size())));
+            SketchSettings next = script.nextSettings();
+            if (draw.number() >= ORDINARY - MANY_HASHES.size()) {
+                withManyHashes(script, draw, next.withShape(MANY_HASHES.get(draw.number() % MANY_HASHES.size())));
                 return;
             }
-            boolean odd = draw.number() >= ORDINARY - CROWDED.size() - HistoryBuilder.ODD_PAIRS;
+            boolean similar = draw.number() >= ORDINARY - MANY_HASHES.size() - HistoryBuilder.SIMILAR_PAIRS;
             // In a full filter, two items that are taken for one would go unnoticed.
-            Shape roomy = new Shape(500 + draw.number(), drawn.shape().hashes());
-            SketchSettings settings = script.begin(odd ? drawn.withShape(roomy) : drawn);
-            if (odd) {
-                List<Item> pair = script.oddPair(draw.number());
+            Shape roomy = new Shape(500 + draw.number(), next.shape().hashes());
+            SketchSettings settings = script.begin(similar ? next.withShape(roomy) : next);
+            if (similar) {
+                List<Item> pair = script.similarPair(draw.number());
                 script.then(Step.add(pair.get(0)), Step.ask(pair.get(1)), Step.add(pair.get(1)), Step.ask(pair.get(1)));
             }
             script.fillTo(15, () -> addRandomSteps(script, draw, settings));
@@ -63,7 +63,7 @@ public final class FilterHistories {
         });
     }
 
-    private static void crowded(HistoryBuilder script, Draw draw, SketchSettings settings) {
+    private static void withManyHashes(HistoryBuilder script, Draw draw, SketchSettings settings) {
         script.begin(settings);
         Item even = Item.chosen("even", 0, 1);
         Item odd = Item.chosen("odd", 1, 1);
@@ -75,7 +75,7 @@ public final class FilterHistories {
         Item item = switch (draw.below(6)) {
             case 0, 1 -> script.plainItem();
             case 2, 3 -> script.awkward(settings.shape());
-            case 4 -> script.twinOf(script.knownItem());
+            case 4 -> script.collidingWith(script.knownItem());
             default -> script.knownItem();
         };
         switch (draw.below(5)) {

@@ -22,7 +22,7 @@ import net.jqwik.api.Arbitrary;
 final class HistoryBuilder {
 
     /** The number of first histories with the settings of the instructions, so that a plain bug is easy to read. */
-    private static final int TAME = 2;
+    private static final int ORDINARY_TRIES = 2;
 
     /** Filter sizes around the widths of a byte, an int and a long, and the smallest allowed size. */
     private static final List<Integer> BITS =
@@ -34,7 +34,7 @@ final class HistoryBuilder {
             List.of(1L, -1L, 1000L, 1L << 32, Long.MAX_VALUE, 0L, Long.MIN_VALUE, 2L, (1L << 53) + 1, -3L, 1L << 31);
 
     /** Careless code confuses adjacent items: as text, as numbers, by their prefixes, or by their hash codes. */
-    private static final List<Bytes> ODD_ITEMS = List.of(
+    private static final List<Bytes> SIMILAR_ITEMS = List.of(
             Bytes.of(),
             Bytes.parse("00"),
             Bytes.parse("0000"),
@@ -49,7 +49,7 @@ final class HistoryBuilder {
             Bytes.parse("61".repeat(1_100) + "01"),
             Bytes.parse("61".repeat(1_100) + "02"));
 
-    static final int ODD_PAIRS = ODD_ITEMS.size();
+    static final int SIMILAR_PAIRS = SIMILAR_ITEMS.size();
 
     private final Draw draw;
     private final SplittableRandom random;
@@ -62,11 +62,11 @@ final class HistoryBuilder {
         this.random = new SplittableRandom(draw.below(Integer.MAX_VALUE));
     }
 
-    /** Returns the histories that {@code author} builds, one for each try of a check. */
-    static Arbitrary<List<Step>> all(String name, BiConsumer<HistoryBuilder, Draw> author) {
+    /** Returns the histories that {@code generator} builds, one for each try of a check. */
+    static Arbitrary<List<Step>> all(String name, BiConsumer<HistoryBuilder, Draw> generator) {
         return Scripts.of("sketch " + name, draw -> {
             HistoryBuilder script = new HistoryBuilder(draw);
-            author.accept(script, draw);
+            generator.accept(script, draw);
             return script.steps;
         });
     }
@@ -104,7 +104,7 @@ final class HistoryBuilder {
 
     /** Returns settings such that consecutive histories cycle through all sizes and salts. */
     SketchSettings nextSettings() {
-        int turn = draw.number() - TAME;
+        int turn = draw.number() - ORDINARY_TRIES;
         if (turn < 0) {
             return Step.SMALL;
         }
@@ -125,15 +125,13 @@ final class HistoryBuilder {
         return draw.of(SALTS);
     }
 
-    /** A new item that is hashed with SHA-256. */
     Item plainItem() {
-        return keep(Item.plain("item" + random.nextInt(10_000)));
+        return remember(Item.plain("item" + random.nextInt(10_000)));
     }
 
-    /** Two items that careless code takes for one. */
-    List<Item> oddPair(int turn) {
+    List<Item> similarPair(int turn) {
         return Stream.of(turn, turn + 1)
-                .map(index -> keep(new Item(ODD_ITEMS.get(index % ODD_ITEMS.size()), List.of())))
+                .map(index -> remember(new Item(SIMILAR_ITEMS.get(index % SIMILAR_ITEMS.size()), List.of())))
                 .toList();
     }
 
@@ -163,7 +161,7 @@ final class HistoryBuilder {
     }
 
     /** Another item with the same first half of the hash, or with the same hash. */
-    Item twinOf(Item other) {
+    Item collidingWith(Item other) {
         if (other.chosen().isEmpty()) {
             return other;
         }
@@ -191,10 +189,10 @@ final class HistoryBuilder {
     }
 
     private Item chosen(long first, long second) {
-        return keep(Item.chosen("x" + items.size(), first, second));
+        return remember(Item.chosen("x" + items.size(), first, second));
     }
 
-    private Item keep(Item item) {
+    private Item remember(Item item) {
         items.add(item);
         return item;
     }

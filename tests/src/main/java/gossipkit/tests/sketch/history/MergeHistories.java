@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 
-/** Generates the "sketch" histories for {@code merge}. Added items are plain, so a rare crash in add is harmless. */
+/** Generates the "sketch" histories for {@code merge}. Added items are ordinary, to avoid rare bugs in add. */
 public final class MergeHistories {
 
-    /** How many histories a check of {@link #ordinary} or {@link #noise} should take. */
     public static final int TRIES = 21;
 
-    /** The number of histories in {@link #misfits}. */
     public static final int MISFIT_TRIES = 3;
 
     /** The number of histories in {@link #large}. */
@@ -47,7 +45,7 @@ public final class MergeHistories {
             own -> reshaped(own, 8, 1).withSalt(own.salt() + 1).withPrecision(own.precision() + 1),
             own -> SketchSettings.defaults());
 
-    private static final List<SketchSettings> OWN_SETTINGS = List.of(
+    private static final List<SketchSettings> RECEIVER_SETTINGS = List.of(
             Step.SMALL,
             new SketchSettings(new Shape(128, 4), (1L << 53) + 4, 5),
             new SketchSettings(new Shape(1001, 32), -1000, 6));
@@ -97,7 +95,7 @@ public final class MergeHistories {
     /** Merges with each kind of incompatible settings, into a new and a used sketch. A compatible merge follows. */
     public static Arbitrary<List<Step>> misfits() {
         return HistoryBuilder.all("misfits", (script, draw) -> {
-            SketchSettings settings = script.begin(OWN_SETTINGS.get(draw.number() % MISFIT_TRIES));
+            SketchSettings settings = script.begin(RECEIVER_SETTINGS.get(draw.number() % MISFIT_TRIES));
             for (int round = 0; round < 2; round++) {
                 for (UnaryOperator<SketchSettings> misfit : MISFITS) {
                     int items = (draw.number() + round) % MISFIT_TRIES == 2 ? 0 : 3;

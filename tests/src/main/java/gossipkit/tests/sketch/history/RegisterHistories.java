@@ -32,7 +32,7 @@ public final class RegisterHistories {
             SketchSettings settings = script.begin(script.nextSettings());
             int precision = settings.precision();
             List<Integer> registers = draw.steps(3, () -> draw.below(1 << precision));
-            script.oddPair(draw.number()).forEach(item -> script.then(Step.add(item)));
+            script.similarPair(draw.number()).forEach(item -> script.then(Step.add(item)));
             script.fillTo(
                     14,
                     () -> script.then(

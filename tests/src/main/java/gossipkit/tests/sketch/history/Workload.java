@@ -22,13 +22,12 @@ import java.util.TreeSet;
  */
 public record Workload(long salt) {
 
-    /** How many different workloads there are. */
     public static final int SALTS = 100;
 
     private static final int SHARED_ITEMS = 50;
     private static final double RATE = 0.01;
     private static final double LOW_RATE = 1e-6;
-    private static final int STRANGERS = 800;
+    private static final int ABSENT_ITEMS = 800;
     private static final int FALSE_POSITIVES_MAX = 32;
     private static final int DIGEST_ITEMS = 200;
 
@@ -63,8 +62,9 @@ public record Workload(long salt) {
     }
 
     private static void demandFound(Sketch sketch, List<Bytes> items, String who) {
-        long denied = items.stream().filter(item -> !sketch.mightContain(item)).count();
-        Measurement.of(who + " is asked for " + items.size() + " added items. Not found", denied)
+        long notFound =
+                items.stream().filter(item -> !sketch.mightContain(item)).count();
+        Measurement.of(who + " is asked for " + items.size() + " added items. Not found", notFound)
                 .demandNone();
     }
 
@@ -74,26 +74,26 @@ public record Workload(long salt) {
         Sketch sketch = Transcript.begin(settings()).sketch("a");
         items.forEach(sketch::add);
         sketch.digest(Set.of(), RATE);
-        Set<Bytes> denied = lacking(sketch, 10 * RATE, items, items);
-        Measurement.of("items that lacking does not find in their own digest", denied.size())
+        Set<Bytes> notFound = lacking(sketch, 10 * RATE, items, items);
+        Measurement.of("items that lacking does not find in their own digest", notFound.size())
                 .demandNone();
         demandFound(sketch, items, "after digest and lacking, member a");
     }
 
-    /** A filter of the size that the subject itself chooses denies nearly all other items. */
+    /** A filter of the size that the subject itself chooses has few false positives. */
     public void demandFewFalsePositives() {
         List<Bytes> items = items("item", 2 * SHARED_ITEMS);
         List<Sketch> members = members(Transcript.begin(sizedFor(items, RATE)), items);
         gossip(members);
-        long found = items("other", STRANGERS).stream()
+        long found = items("other", ABSENT_ITEMS).stream()
                 .filter(members.get(0)::mightContain)
                 .count();
-        Measurement.of("false positives among " + STRANGERS + " other items, in a filter sized for 1 %", found)
-                .demandAtMost(FALSE_POSITIVES_MAX, "about " + Math.round(STRANGERS * RATE));
+        Measurement.of("false positives among " + ABSENT_ITEMS + " other items, in a filter sized for 1 %", found)
+                .demandAtMost(FALSE_POSITIVES_MAX, "about " + Math.round(ABSENT_ITEMS * RATE));
         demandLargeFilterUsed();
     }
 
-    /** Items must spread over all of a large filter. One merge stands in for the thousands of adds that would show it. */
+    /** Items must spread over all of a large filter. One merge stands in for thousands of adds. */
     private void demandLargeFilterUsed() {
         Shape large = new Shape(1 << 19, 7);
         byte[] content = new byte[large.bytes()];
@@ -112,9 +112,9 @@ public record Workload(long salt) {
         Sketch sketch = Transcript.begin(settings().withShape(TINY)).sketch("a");
         List<Bytes> others = items("other", DIGEST_ITEMS);
         sketch.digest(new TreeSet<>(others), RATE);
-        Set<Bytes> denied = lacking(sketch, RATE, items("item", DIGEST_ITEMS), others);
+        Set<Bytes> notFound = lacking(sketch, RATE, items("item", DIGEST_ITEMS), others);
         String what = "false positives among " + DIGEST_ITEMS + " other items, in a digest sized for 1 %";
-        Measurement.of(what, DIGEST_ITEMS - denied.size()).demandAtMost(DIGEST_ITEMS / 8, "about 2");
+        Measurement.of(what, DIGEST_ITEMS - notFound.size()).demandAtMost(DIGEST_ITEMS / 8, "about 2");
     }
 
     private static Set<Bytes> lacking(Sketch sketch, double rate, List<Bytes> inDigest, List<Bytes> asked) {
@@ -128,11 +128,11 @@ public record Workload(long salt) {
         demandNearEstimates(12, List.of(0, 16));
         demandNearEstimates(16, List.of(16));
         List.of(4, 5, 6, 10, 16).forEach(this::demandNearLargeEstimate);
-        demandRanksCount();
+        demandNearEstimateFromRanks();
     }
 
     /** Uses few registers, as empty ones can hide wrong ranks from {@code add}. The estimate is therefore rough. */
-    private void demandRanksCount() {
+    private void demandNearEstimateFromRanks() {
         int count = 300;
         Sketch sketch =
                 Transcript.begin(settings().withShape(TINY).withPrecision(4)).sketch("a");
@@ -174,7 +174,7 @@ public record Workload(long salt) {
     private void demandNearEstimates(int precision, List<Integer> counts) {
         Sketch sketch = Transcript.begin(settings().withShape(TINY).withPrecision(precision))
                 .sketch("a");
-        // What comes again must not be counted again.
+        // These items are added again below, and must count only once.
         items("item", counts.get(0)).forEach(sketch::add);
         int added = 0;
         for (int count : counts) {

@@ -13,14 +13,12 @@ public final class Differences {
 
     private Differences() {}
 
-    /** @throws RuleBroken if the two filters are not equal */
     public static void demandEqual(String rule, String what, Filter expected, Filter found) {
         if (expected == null || !expected.equals(found)) {
             throw between(rule, what, expected, found, Map.of(), "");
         }
     }
 
-    /** @throws RuleBroken if the two are not equal */
     public static void demandEqual(String rule, String what, Registers expected, Registers found) {
         if (expected == null || !expected.equals(found)) {
             throw between(rule, what, expected, found, Map.of(), "");
@@ -39,15 +37,15 @@ public final class Differences {
         if (!Texts.kind(expected).equals(Texts.kind(found))) {
             return new RuleBroken(rule, what + ": " + Texts.kind(expected), Texts.kind(found));
         }
-        BitSet right = SketchContents.bitsOf(expected);
+        BitSet correct = SketchContents.bitsOf(expected);
         BitSet actual = SketchContents.bitsOf(found);
-        RowDiagram drawing = RowDiagram.ofBits(expected.shape().bits());
-        rows.forEach((label, row) -> drawing.row(label, row.bits()));
-        String picture =
-                drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
-        String summary = Texts.bits(actual) + " (missing: " + onlyIn(right, actual) + "; wrongly set: "
-                + onlyIn(actual, right) + ")";
-        return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
+        RowDiagram table = RowDiagram.ofBits(expected.shape().bits());
+        rows.forEach((label, row) -> table.row(label, row.bits()));
+        String diagram =
+                table.row("expected", correct).row("found", actual).marking(bit -> correct.get(bit) != actual.get(bit));
+        String summary = Texts.bits(actual) + " (missing: " + onlyIn(correct, actual) + "; wrongly set: "
+                + onlyIn(actual, correct) + ")";
+        return new RuleBroken(rule, what + ": " + Texts.bits(correct), summary + notes + diagram);
     }
 
     static RuleBroken between(
@@ -63,18 +61,18 @@ public final class Differences {
         if (expected.precision() != found.precision()) {
             return new RuleBroken(rule, what + ": precision " + expected.precision(), "precision " + found.precision());
         }
-        byte[] right = expected.ranks().toArray();
+        byte[] correct = expected.ranks().toArray();
         byte[] actual = found.ranks().toArray();
-        RowDiagram drawing = RowDiagram.ofRegisters(right.length);
-        rows.forEach((label, row) -> drawing.row(label, row.ranks()));
-        String picture = drawing.row("expected", right)
+        RowDiagram table = RowDiagram.ofRegisters(correct.length);
+        rows.forEach((label, row) -> table.row(label, row.ranks()));
+        String diagram = table.row("expected", correct)
                 .row("found", actual)
-                .marking(register -> right[register] != actual[register]);
-        int first = Arrays.mismatch(right, actual);
+                .marking(register -> correct[register] != actual[register]);
+        int first = Arrays.mismatch(correct, actual);
         return new RuleBroken(
                 rule,
-                what + ": " + right[first] + " in register " + first,
-                actual[first] + " in register " + first + notes + picture);
+                what + ": " + correct[first] + " in register " + first,
+                actual[first] + " in register " + first + notes + diagram);
     }
 
     /** Returns the clause that {@code add} breaks if it stores the rank {@code found}. */

@@ -29,8 +29,8 @@ public final class Digests {
     private final SketchSettings settings;
     private final Hasher hasher;
     private final List<Long> salts = new ArrayList<>();
-    private Sketch sizer;
-    private Filter last;
+    private Sketch sizingSketch;
+    private Filter lastDigest;
 
     Digests(Referee referee, Sketch sketch, SketchSettings settings, Hasher hasher) {
         this.referee = referee;
@@ -62,36 +62,36 @@ public final class Digests {
         } else if (step.action() == Step.Action.LACKING) {
             Set<Bytes> held = union(step.items(), numbered.subList(0, Math.min(numbered.size() / 5, HELD_MAX)));
             lacking(SketchContents.of(step.settings(), hasher, held).filter(), asked);
-        } else if (last != null) {
-            lacking(last, asked);
+        } else if (lastDigest != null) {
+            lacking(lastDigest, asked);
         }
     }
 
     private void digest(Set<Bytes> items, double rate) {
         Shape shape = ownShapeFor(items.size(), rate);
-        last = sketch.digest(items, rate);
-        judgeSalt(last, salts).ifPresent(this::stop);
-        if (!last.shape().equals(shape)) {
+        lastDigest = sketch.digest(items, rate);
+        judgeSalt(lastDigest, salts).ifPresent(this::stop);
+        if (!lastDigest.shape().equals(shape)) {
             String call = "shapeFor(" + items.size() + ", " + rate + ")";
             stop(new RuleBroken(
                     "D1.shape",
                     "the shape that your " + call + " gives: " + shape,
-                    last.shape().toString()));
+                    lastDigest.shape().toString()));
         }
-        SketchContents right = SketchContents.of(settingsOf(last), hasher, items);
-        if (!right.matches(last) && arePositionsRight(last, items)) {
-            String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(last);
-            stop(Differences.between("D1.positions", what, right.filter(), last, Map.of(), ""));
+        SketchContents correct = SketchContents.of(settingsOf(lastDigest), hasher, items);
+        if (!correct.matches(lastDigest) && addSetsCorrectBits(lastDigest, items)) {
+            String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(lastDigest);
+            stop(Differences.between("D1.positions", what, correct.filter(), lastDigest, Map.of(), ""));
         }
     }
 
     /** Asks another sketch, so that the call cannot prepare this one for the digest. */
     private Shape ownShapeFor(int items, double rate) {
         referee.begins(Task.SIZE.number());
-        if (sizer == null) {
-            sizer = Subject.make(Sketch.class, settings, hasher);
+        if (sizingSketch == null) {
+            sizingSketch = Subject.make(Sketch.class, settings, hasher);
         }
-        Shape shape = sizer.shapeFor(items, rate);
+        Shape shape = sizingSketch.shapeFor(items, rate);
         referee.begins(Task.DIGEST.number());
         return shape;
     }
@@ -104,14 +104,14 @@ public final class Digests {
         Set<Bytes> found = new LinkedHashSet<>(answer);
         BitSet bits = SketchContents.bitsOf(digest);
         for (Bytes item : items) {
-            SingleItemProbe lone = new SingleItemProbe(settingsOf(digest), hasher, item);
-            boolean lacks = !lone.isIn(bits);
+            SingleItemProbe probe = new SingleItemProbe(settingsOf(digest), hasher, item);
+            boolean lacks = !probe.isIn(bits);
             if (lacks != found.contains(item)) {
-                if (arePositionsRight(digest, Set.of(item))) {
+                if (addSetsCorrectBits(digest, Set.of(item))) {
                     String expected = lacks
                             ? " in the answer of lacking: one of its positions is clear"
                             : " not in the answer of lacking: all its positions are set";
-                    String notes = "\ndigest    " + Texts.kind(digest) + lone.drawnAbove("digest", bits);
+                    String notes = "\ndigest    " + Texts.kind(digest) + probe.diagramAbove("digest", bits);
                     stop(new RuleBroken(
                             lacks ? "D3.a-clear-position-means-lacking" : "D3.not-lacking-if-all-are-set",
                             Texts.item(item) + expected,
@@ -123,17 +123,17 @@ public final class Digests {
     }
 
     /** Whether {@code add} sets the correct bits for the items. If not, only task 1 is blamed. */
-    private boolean arePositionsRight(Filter digest, Set<Bytes> items) {
+    private boolean addSetsCorrectBits(Filter digest, Set<Bytes> items) {
         Sketch other = Subject.make(Sketch.class, settingsOf(digest), hasher);
         items.forEach(other::add);
-        Filter right = SketchContents.of(settingsOf(digest), hasher, items).filter();
+        Filter correct = SketchContents.of(settingsOf(digest), hasher, items).filter();
         Filter found = other.filter();
-        if (right.equals(found)) {
+        if (correct.equals(found)) {
             return true;
         }
         referee.note(
                 Task.FILTER.number(),
-                Differences.between("F2.add-sets-the-positions", "filter()", right, found, Map.of(), ""));
+                Differences.between("F2.add-sets-the-positions", "filter()", correct, found, Map.of(), ""));
         return false;
     }
 

@@ -23,14 +23,12 @@ final class ExpectedEstimate {
     /** From this estimate on, the HyperLogLog paper corrects for 32-bit hashes. Rule E3 does not. */
     private static final double LARGE_RANGE = 0x1p32 / 30;
 
-    /** The most registers that a drawing shows in full. */
-    private static final int DRAWN_WHOLE = 16;
+    private static final int FULL_DIAGRAM_MAX = 16;
 
     private final SketchContents held;
     private final int r;
 
-    /** How many registers hold each rank. */
-    private final int[] counts = new int[Long.SIZE];
+    private final int[] rankCounts = new int[Long.SIZE];
 
     private final double sum;
     private final double raw;
@@ -39,10 +37,10 @@ final class ExpectedEstimate {
         this.held = held;
         this.r = held.ranks().length;
         for (byte rank : held.ranks()) {
-            counts[rank]++;
+            rankCounts[rank]++;
         }
-        this.sum = IntStream.range(0, counts.length)
-                .mapToDouble(rank -> Math.scalb((double) counts[rank], -rank))
+        this.sum = IntStream.range(0, rankCounts.length)
+                .mapToDouble(rank -> Math.scalb((double) rankCounts[rank], -rank))
                 .sum();
         this.raw = alpha(r) * r * r / sum;
     }
@@ -62,25 +60,25 @@ final class ExpectedEstimate {
 
     /** Explains an answer that is not allowed. */
     RuleBroken broken(long found) {
-        String working = String.format(
+        String calculation = String.format(
                 Locale.ROOT,
                 "\nr = %d, alpha = %.6f, sum of 2^-rank = %.9g, z = %d\nraw estimate = %.6f, 2.5 r = %.0f",
                 r,
                 alpha(r),
                 sum,
-                counts[0],
+                rankCounts[0],
                 raw,
                 SMALL_RANGE * r);
-        String small = counts[0] == 0 ? "" : String.format(Locale.ROOT, ", r ln(r / z) = %.3f", fromZeros());
-        String ranks = Texts.list(IntStream.range(0, counts.length)
-                .filter(rank -> counts[rank] > 0)
-                .mapToObj(rank -> counts[rank] + " x " + rank)
+        String small = rankCounts[0] == 0 ? "" : String.format(Locale.ROOT, ", r ln(r / z) = %.3f", linearCounting());
+        String ranks = Texts.list(IntStream.range(0, rankCounts.length)
+                .filter(rank -> rankCounts[rank] > 0)
+                .mapToObj(rank -> rankCounts[rank] + " x " + rank)
                 .toList());
         String drawing = RowDiagram.ofRegisters(r).row("holds", held.ranks()).marking(register -> false);
         return new RuleBroken(
                 clauseBrokenBy(found),
                 "estimate(): " + Math.round(exact(0)),
-                found + working + small + (r > DRAWN_WHOLE ? "\nthe registers hold " + ranks : "") + drawing);
+                found + calculation + small + (r > FULL_DIAGRAM_MAX ? "\nthe registers hold " + ranks : "") + drawing);
     }
 
     /** All three rules affect the same number, so new sketches of the subject are probed to find the broken one. */
@@ -88,7 +86,7 @@ final class ExpectedEstimate {
         if (allows(estimateOfNewSketch(held))) {
             return "E3.the-registers-of-now";
         }
-        SketchContents plain = testOfE1(held.settings());
+        SketchContents plain = contentsForE1(held.settings());
         if (!isNear(estimateOfNewSketch(plain), new ExpectedEstimate(plain).raw, 1)) {
             return "E1";
         }
@@ -97,8 +95,8 @@ final class ExpectedEstimate {
         } else if (isNear(found, exact(0), 1)) {
             return "E3.rounded";
         }
-        boolean usedZeros = counts[0] > 0 && isNear(found, fromZeros(), 1);
-        if (raw <= SMALL_RANGE * r && counts[0] > 0) {
+        boolean usedZeros = rankCounts[0] > 0 && isNear(found, linearCounting(), 1);
+        if (raw <= SMALL_RANGE * r && rankCounts[0] > 0) {
             return isNear(found, raw, 1) ? "E2.used-for-small-counts" : "E2.formula";
         }
         return usedZeros || raw <= SMALL_RANGE * r ? "E2.only-for-small-counts" : "E1";
@@ -108,7 +106,7 @@ final class ExpectedEstimate {
      * Registers for which only E1 matters. Their estimate is about 10^8: every digit of alpha counts, but it is below
      * the large range. Half of them hold a rank that is too high for an int shift, and is lost in a float sum.
      */
-    private static SketchContents testOfE1(SketchSettings settings) {
+    private static SketchContents contentsForE1(SketchSettings settings) {
         int low = 26 - settings.precision();
         byte[] ranks = new byte[1 << settings.precision()];
         Arrays.fill(ranks, (byte) (low + 24));
@@ -125,12 +123,13 @@ final class ExpectedEstimate {
     }
 
     private double exact(double borderShift) {
-        boolean small = raw <= SMALL_RANGE * r + borderShift && counts[0] > 0;
-        return small ? fromZeros() : Math.min(raw, Long.MAX_VALUE);
+        boolean small = raw <= SMALL_RANGE * r + borderShift && rankCounts[0] > 0;
+        return small ? linearCounting() : Math.min(raw, Long.MAX_VALUE);
     }
 
-    private double fromZeros() {
-        return r * StrictMath.log((double) r / counts[0]);
+    /** The estimate for small counts, from the number of empty registers (rule E2). */
+    private double linearCounting() {
+        return r * StrictMath.log((double) r / rankCounts[0]);
     }
 
     private static boolean isNear(long found, double exact, double distance) {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  */
 public record Item(Bytes bytes, List<Hash> chosen) {
 
-    /** An item that is hashed with SHA-256. */
     public static Item plain(String name) {
         return new Item(Bytes.utf8(name), List.of());
     }

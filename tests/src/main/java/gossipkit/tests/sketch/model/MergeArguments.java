@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 /** Builds the arguments of a merge {@link Step}. A step holds only a recipe, as 65,536 registers overfill a token. */
 final class MergeArguments {
 
-    /** Even the sum of two such ranks fits a register, so a wrong merge is drawn and does not crash. */
+    /** Even the sum of two such ranks fits a register, so a merge that adds them gets a diagram, not a crash. */
     private static final int NOISE_RANK_MAX = 24;
 
     /** The number of registers with which {@link #border} fine-tunes the raw estimate. */
@@ -23,16 +23,16 @@ final class MergeArguments {
             case MERGE_NOISE -> noise(settings, new SplittableRandom(step.number()), step.rate());
             case MERGE_BITS ->
                 noise(settings, new SplittableRandom(step.number()), step.rate())
-                        .with(equal(settings, 0).registers());
+                        .with(allAtRank(settings, 0).registers());
             case MERGE_LOAD -> load(settings, new SplittableRandom(step.number()), step.rate());
-            case MERGE_EQUAL -> equal(settings, (int) step.number());
+            case MERGE_EQUAL -> allAtRank(settings, (int) step.number());
             case MERGE_BELOW_BORDER -> border(settings, (int) step.number(), false);
             case MERGE_ABOVE_BORDER -> border(settings, (int) step.number(), true);
             default -> SketchContents.of(settings, hasher, Item.setOf(step.items()));
         };
     }
 
-    private static SketchContents equal(SketchSettings settings, int rank) {
+    private static SketchContents allAtRank(SketchSettings settings, int rank) {
         byte[] ranks = new byte[1 << settings.precision()];
         Arrays.fill(ranks, (byte) rank);
         return new SketchContents(settings, new BitSet(), ranks);
@@ -56,8 +56,8 @@ final class MergeArguments {
         Arrays.setAll(atMost, rank -> StrictMath.exp(-Math.scalb(itemsPerRegister, -rank)));
         byte[] ranks = new byte[1 << settings.precision()];
         for (int register = 0; register < ranks.length; register++) {
-            double luck = random.nextDouble();
-            while (ranks[register] < atMost.length && luck >= atMost[ranks[register]]) {
+            double quantile = random.nextDouble();
+            while (ranks[register] < atMost.length && quantile >= atMost[ranks[register]]) {
                 ranks[register]++;
             }
         }
@@ -65,8 +65,8 @@ final class MergeArguments {
     }
 
     /**
-     * Raises most registers in turn until the raw estimate is above 2.5 r. The last few fill the gap to the border, each
-     * with one binary digit of it. At most an eighth of the registers may stay 0.
+     * Raises most registers in turn until the raw estimate is above 2.5 r. The last few fill the gap to the border,
+     * each with one binary digit of it. At most an eighth of the registers may stay 0.
      */
     private static SketchContents border(SketchSettings settings, int zeros, boolean above) {
         byte[] ranks = new byte[1 << settings.precision()];

@@ -30,7 +30,7 @@ final class Model {
     /** The rows of a drawing that explain what the last step has changed. */
     private final Map<String, SketchContents> rows = new LinkedHashMap<>();
 
-    private Step last;
+    private Step lastStep;
     private SketchContents expected;
 
     /** @param findings gets each finding as a supplier, because an explanation takes further calls */
@@ -44,11 +44,11 @@ final class Model {
 
     /** Makes the step's call, unless {@link Digests} handles it. */
     void play(Step step) {
-        last = step;
+        lastStep = step;
         rows.clear();
         if (step.action() == Action.ADD) {
             sketch.add(step.item());
-            absorb("item", SketchContents.of(settings, hasher, List.of(step.item())));
+            expectMerged("item", SketchContents.of(settings, hasher, List.of(step.item())));
         } else if (step.action() == Action.ASK) {
             ask(step.item());
         } else if (step.task() == Task.SIZE) {
@@ -62,24 +62,25 @@ final class Model {
         }
     }
 
-    private void absorb(String label, SketchContents more) {
+    private void expectMerged(String label, SketchContents more) {
         rows.put("before", expected);
         rows.put(label, more);
         expected = expected.plus(more);
     }
 
     private void ask(Bytes item) {
-        SingleItemProbe lone = new SingleItemProbe(settings, hasher, item);
-        boolean right = lone.isIn(expected.bits());
-        if (sketch.mightContain(item) != right) {
-            String why = right ? "true, since all its positions are set" : "false, since one of its positions is clear";
+        SingleItemProbe probe = new SingleItemProbe(settings, hasher, item);
+        boolean correct = probe.isIn(expected.bits());
+        if (sketch.mightContain(item) != correct) {
+            String why =
+                    correct ? "true, since all its positions are set" : "false, since one of its positions is clear";
             findings.accept(
                     Task.FILTER,
-                    () -> lone.wrongPositions()
+                    () -> probe.wrongPositions()
                             .orElseGet(() -> new RuleBroken(
-                                    right ? "F3.true-if-all-are-set" : "F3.false-if-one-is-clear",
+                                    correct ? "F3.true-if-all-are-set" : "F3.false-if-one-is-clear",
                                     "mightContain(" + Texts.item(item) + "): " + why,
-                                    !right + lone.drawnAbove("filter", expected.bits()))));
+                                    !correct + probe.diagramAbove("filter", expected.bits()))));
         }
     }
 
@@ -96,7 +97,7 @@ final class Model {
                             !fits + notes));
         }
         if (fits) {
-            absorb("given", given);
+            expectMerged("given", given);
         }
     }
 
@@ -116,7 +117,7 @@ final class Model {
             reportChange(
                     Task.FILTER,
                     SingleItemProbe::wrongPositions,
-                    () -> Differences.between(clause, what("filter"), expected.filter(), found, rows, ""));
+                    () -> Differences.between(clause, callText("filter"), expected.filter(), found, rows, ""));
             expected = expected.with(found);
         }
     }
@@ -128,38 +129,39 @@ final class Model {
             reportChange(
                     Task.REGISTERS,
                     SingleItemProbe::wrongRank,
-                    () -> Differences.between(clause, what("registers"), expected.registers(), found, rows, ""));
+                    () -> Differences.between(clause, callText("registers"), expected.registers(), found, rows, ""));
             expected = expected.with(found);
         }
     }
 
-    private Optional<RuleBroken> aloneAfterAdd(Function<SingleItemProbe, Optional<RuleBroken>> examine) {
-        return last.action() == Action.ADD
-                ? examine.apply(new SingleItemProbe(settings, hasher, last.item()))
+    private Optional<RuleBroken> diagnoseAdd(Function<SingleItemProbe, Optional<RuleBroken>> examine) {
+        return lastStep.action() == Action.ADD
+                ? examine.apply(new SingleItemProbe(settings, hasher, lastStep.item()))
                 : Optional.empty();
     }
 
+    /** Blames the merge task after a merge, and else {@code ofView}. A wrong add is first retried on a new sketch. */
     private void reportChange(
             Task ofView, Function<SingleItemProbe, Optional<RuleBroken>> examine, Supplier<RuleBroken> difference) {
-        Task blamed = last.task() == Task.MERGE ? Task.MERGE : ofView;
-        findings.accept(blamed, () -> aloneAfterAdd(examine).orElseGet(difference));
+        Task blamed = lastStep.task() == Task.MERGE ? Task.MERGE : ofView;
+        findings.accept(blamed, () -> diagnoseAdd(examine).orElseGet(difference));
     }
 
     private String clauseOfChange(String ofAdd, String ofOtherCall, String ofMerge) {
-        if (last.task() != Task.MERGE) {
-            return last.action() == Action.ADD ? ofAdd : ofOtherCall;
+        if (lastStep.task() != Task.MERGE) {
+            return lastStep.action() == Action.ADD ? ofAdd : ofOtherCall;
         }
         return hasMerged() ? ofMerge : "M3.a-refusal-changes-nothing";
     }
 
     private boolean hasMerged() {
-        return last.task() == Task.MERGE && last.settings().equals(settings);
+        return lastStep.task() == Task.MERGE && lastStep.settings().equals(settings);
     }
 
-    private String what(String view) {
-        String when = switch (last.action()) {
+    private String callText(String view) {
+        String when = switch (lastStep.action()) {
             case BEGIN -> "of a new sketch";
-            case ADD -> "after add(" + Texts.item(last.item()) + ")";
+            case ADD -> "after add(" + Texts.item(lastStep.item()) + ")";
             default -> hasMerged() ? "after the merge" : "unchanged by the call before";
         };
         return view + "() " + when;

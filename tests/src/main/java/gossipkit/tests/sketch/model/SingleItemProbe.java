@@ -23,27 +23,28 @@ record SingleItemProbe(SketchSettings settings, Hasher hasher, Bytes item) {
 
     /** Returns a failure of rule F1 or F2 if the item alone gives a wrong filter. */
     Optional<RuleBroken> wrongPositions() {
-        SketchContents right = SketchContents.of(settings, hasher, List.of(item));
-        Filter found = sketch().filter();
-        if (right.matches(found)) {
+        SketchContents correct = SketchContents.of(settings, hasher, List.of(item));
+        Filter found = sketchWithItem().filter();
+        if (correct.matches(found)) {
             return Optional.empty();
         }
         String rule =
-                right.fits(found) ? clauseForBits(right.bits(), SketchContents.bitsOf(found)) : "F2.shape-and-salt";
+                correct.fits(found) ? clauseForBits(correct.bits(), SketchContents.bitsOf(found)) : "F2.shape-and-salt";
         String notes = Texts.positions(settings.shape(), hash());
-        return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, Map.of(), notes));
+        return Optional.of(Differences.between(rule, callText("filter"), correct.filter(), found, Map.of(), notes));
     }
 
     /** Returns a failure of rule H1, H2 or H3 if the item alone gives wrong registers. */
     Optional<RuleBroken> wrongRank() {
-        SketchContents right = SketchContents.of(settings, hasher, List.of(item));
-        Registers found = sketch().registers();
-        if (right.matches(found)) {
+        SketchContents correct = SketchContents.of(settings, hasher, List.of(item));
+        Registers found = sketchWithItem().registers();
+        if (correct.matches(found)) {
             return Optional.empty();
         }
-        String rule = right.fits(found) ? clauseForRanks(found.ranks().toArray()) : "H3.zero-at-first";
+        String rule = correct.fits(found) ? clauseForRanks(found.ranks().toArray()) : "H3.zero-at-first";
         String notes = Texts.rank(settings.precision(), hash());
-        return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, Map.of(), notes));
+        return Optional.of(
+                Differences.between(rule, callText("registers"), correct.registers(), found, Map.of(), notes));
     }
 
     /** Whether all positions of the item are set in the bits (rules F3 and D3). */
@@ -52,7 +53,7 @@ record SingleItemProbe(SketchSettings settings, Hasher hasher, Bytes item) {
     }
 
     /** Draws the item's positions above the bits. Marks the clear positions, or all if none is clear. */
-    String drawnAbove(String label, BitSet bits) {
+    String diagramAbove(String label, BitSet bits) {
         BitSet own = SketchContents.of(settings, hasher, List.of(item)).bits();
         boolean allAreSet = isIn(bits);
         return Texts.positions(settings.shape(), hash())
@@ -62,13 +63,13 @@ record SingleItemProbe(SketchSettings settings, Hasher hasher, Bytes item) {
                         .marking(bit -> own.get(bit) && (allAreSet || !bits.get(bit)));
     }
 
-    private String clauseForBits(BitSet right, BitSet found) {
+    private String clauseForBits(BitSet correct, BitSet found) {
         if (found.isEmpty()) {
             return "F2.add-sets-the-positions";
         } else if (!found.get(SketchContents.positions(settings.shape(), hash()).get(0))) {
             return "F1.start";
         }
-        boolean nested = right.stream().allMatch(found::get) || found.stream().allMatch(right::get);
+        boolean nested = correct.stream().allMatch(found::get) || found.stream().allMatch(correct::get);
         return nested ? "F1.k-positions" : "F1.step";
     }
 
@@ -84,7 +85,7 @@ record SingleItemProbe(SketchSettings settings, Hasher hasher, Bytes item) {
                 settings.precision(), SketchContents.rank(settings.precision(), hash()), found[own]);
     }
 
-    private String what(String view) {
+    private String callText(String view) {
         return view + "() after only add(" + Texts.item(item) + ")";
     }
 
@@ -92,7 +93,7 @@ record SingleItemProbe(SketchSettings settings, Hasher hasher, Bytes item) {
         return hasher.hash(settings.salt(), item);
     }
 
-    private Sketch sketch() {
+    private Sketch sketchWithItem() {
         Sketch sketch = Subject.make(Sketch.class, settings, hasher);
         sketch.add(item);
         return sketch;

@@ -12,17 +12,16 @@ public record Sizing(long items, double rate) {
     public static final double LN2 = StrictMath.log(2);
 
     /** Within this distance of a rounding border, a subject may round either way. */
-    private static final double FREE = 1e-6;
+    private static final double TOLERANCE = 1e-6;
 
-    /** Returns the rule that the shape breaks, if any. */
     public Optional<RuleBroken> judge(Shape found) {
         double n = Math.max(items, 1);
         double bits = -n * StrictMath.log(rate) / LN2 / LN2;
-        if (found == null || found.bits() < capped(bits - FREE) || found.bits() > capped(bits + FREE)) {
+        if (found == null || found.bits() < capped(bits - TOLERANCE) || found.bits() > capped(bits + TOLERANCE)) {
             return broken(clauseOfBits(bits, found), capped(bits) + " bits", found, "-n ln(rate) / (ln 2)^2", bits);
         }
         double hashes = found.bits() / n * LN2;
-        if (found.hashes() < rounded(hashes - FREE) || found.hashes() > rounded(hashes + FREE)) {
+        if (found.hashes() < rounded(hashes - TOLERANCE) || found.hashes() > rounded(hashes + TOLERANCE)) {
             String expected = new Shape(found.bits(), rounded(hashes)).toString();
             return broken("S2", expected, found, "(bits / n) ln 2", hashes);
         }

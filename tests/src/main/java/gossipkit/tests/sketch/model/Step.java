@@ -23,8 +23,8 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
     /** The settings of the examples in the instructions, and of a history that does not begin with others. */
     public static final SketchSettings SMALL = new SketchSettings(new Shape(20, 3), 0, 4);
 
-    private static final List<Item> TAME_ITEMS = Item.named("cake", "soup", "tea");
-    private static final double TAME_RATE = 0.01;
+    private static final List<Item> USUAL_ITEMS = Item.named("cake", "soup", "tea");
+    private static final double USUAL_RATE = 0.01;
 
     /** What a step does, and the task in which the learner writes the called method. */
     public enum Action {
@@ -107,7 +107,6 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return new Step(Action.DIGEST, SMALL, items, List.of(), 0, rate);
     }
 
-    /** Calls {@code digest} for {@code count} generated items. */
     public static Step digestOfMany(int count, double rate) {
         return of(Action.DIGEST, SMALL, count, rate);
     }
@@ -136,7 +135,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
     public List<Step> simpler() {
         List<Step> steps = new ArrayList<>();
         if (task() == Task.MERGE && action != Action.MERGE_ITEMS) {
-            steps.add(merge(settings, TAME_ITEMS.subList(0, 1)));
+            steps.add(merge(settings, USUAL_ITEMS.subList(0, 1)));
         }
         fewer(asked).forEach(less -> steps.add(withItems(items, less)));
         if (task() != Task.FILTER) {
@@ -145,8 +144,8 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         if (hasCount()) {
             Tame.below(number, 1).forEach(less -> steps.add(withNumbers(less, rate)));
         }
-        if (hasOddRate()) {
-            steps.add(withNumbers(number, TAME_RATE));
+        if (hasUnusualRate()) {
+            steps.add(withNumbers(number, USUAL_RATE));
         }
         return steps;
     }
@@ -155,8 +154,8 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return task() == Task.SIZE || task() == Task.DIGEST;
     }
 
-    boolean hasOddRate() {
-        return (action == Action.SIZE || action == Action.DIGEST) && rate != TAME_RATE;
+    boolean hasUnusualRate() {
+        return (action == Action.SIZE || action == Action.DIGEST) && rate != USUAL_RATE;
     }
 
     private static List<List<Item>> fewer(List<Item> items) {
@@ -175,31 +174,31 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
                         settings.withSalt(SMALL.salt()),
                         settings.withShape(SMALL.shape()),
                         settings.withPrecision(SMALL.precision()))
-                .filter(tame -> !tame.equals(settings))
-                .forEach(tame ->
-                        tamings.add(other -> other.settings().equals(settings) ? other.withSettings(tame) : other));
-        oddItems()
-                .limit(TAME_ITEMS.size())
-                .forEach(item -> TAME_ITEMS.forEach(tame -> tamings.add(other ->
-                        other.withItems(replaced(other.items(), item, tame), replaced(other.asked(), item, tame)))));
+                .filter(usual -> !usual.equals(settings))
+                .forEach(usual ->
+                        tamings.add(other -> other.settings().equals(settings) ? other.withSettings(usual) : other));
+        unusualItems()
+                .limit(USUAL_ITEMS.size())
+                .forEach(item -> USUAL_ITEMS.forEach(usual -> tamings.add(other ->
+                        other.withItems(replaced(other.items(), item, usual), replaced(other.asked(), item, usual)))));
         return tamings;
     }
 
-    Stream<Item> oddItems() {
-        return Stream.concat(items.stream(), asked.stream()).filter(item -> !TAME_ITEMS.contains(item));
+    Stream<Item> unusualItems() {
+        return Stream.concat(items.stream(), asked.stream()).filter(item -> !USUAL_ITEMS.contains(item));
     }
 
-    private static List<Item> replaced(List<Item> items, Item odd, Item tame) {
+    private static List<Item> replaced(List<Item> items, Item unusual, Item usual) {
         return items.stream()
-                .map(item -> item.bytes().equals(odd.bytes()) ? tame : item)
+                .map(item -> item.bytes().equals(unusual.bytes()) ? usual : item)
                 .toList();
     }
 
     /** Also limits the empty registers of a border merge to an eighth, as {@link MergeArguments} requires. */
-    private Step withSettings(SketchSettings tame) {
+    private Step withSettings(SketchSettings usual) {
         boolean border = action == Action.MERGE_BELOW_BORDER || action == Action.MERGE_ABOVE_BORDER;
-        long fitted = border ? Math.min(number, (1 << tame.precision()) / 8) : number;
-        return new Step(action, tame, items, asked, fitted, rate);
+        long fitted = border ? Math.min(number, (1 << usual.precision()) / 8) : number;
+        return new Step(action, usual, items, asked, fitted, rate);
     }
 
     private Step withItems(List<Item> newItems, List<Item> newAsked) {

@@ -21,8 +21,7 @@ public final class Texts {
     private static final Pattern WORD = Pattern.compile("\\w{1,12}");
     private static final int LISTED_MAX = 8;
     private static final int HEX_DIGITS_MAX = 16;
-    /** A report points out an item count only if it is above this. */
-    private static final int USUAL_MAX = 100;
+    private static final int UNREPORTED_COUNT_MAX = 100;
 
     private Texts() {}
 
@@ -48,7 +47,7 @@ public final class Texts {
         return new String(item.toArray(), StandardCharsets.ISO_8859_1);
     }
 
-    /** {@code {cake, soup}}. */
+    /** Formats a set as {@code {cake, soup}}. */
     public static String items(Set<?> items) {
         if (items == null) {
             return "null";
@@ -147,18 +146,18 @@ public final class Texts {
                 parts.add("precision " + settings.precision());
             }
         }
-        step.oddItems()
+        step.unusualItems()
                 .flatMap(item -> item.chosen().stream())
                 .findFirst()
                 .ifPresent(hash -> parts.add("the hash " + hash));
-        step.oddItems()
+        step.unusualItems()
                 .filter(item -> !isWord(item.bytes()))
                 .findFirst()
                 .ifPresent(item -> parts.add("the item " + item(item.bytes())));
-        if (step.hasCount() && step.number() > USUAL_MAX) {
+        if (step.hasCount() && step.number() > UNREPORTED_COUNT_MAX) {
             parts.add(step.number() + " items");
         }
-        if (step.hasOddRate()) {
+        if (step.hasUnusualRate()) {
             parts.add("the rate " + step.rate());
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));

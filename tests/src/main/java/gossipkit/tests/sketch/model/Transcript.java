@@ -41,7 +41,6 @@ public final class Transcript implements Run {
         return transcript;
     }
 
-    /** Begins a run with the plain hasher. */
     public static Transcript begin(SketchSettings settings) {
         return begin(settings, Hasher.plain());
     }

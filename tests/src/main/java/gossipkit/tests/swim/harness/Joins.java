@@ -20,7 +20,7 @@ public final class Joins {
     private static final int MEMBERS = 7;
     private static final int SMALL_MESSAGE = 3;
 
-    /** With one update in each tick, the seed needs 54 s to pass on all its news. */
+    /** With one update in each tick, the contact node needs 54 s to pass on all its news. */
     private static final int SECONDS_MAX = 90;
 
     private static final int QUIET_SECONDS = 7;
@@ -33,17 +33,17 @@ public final class Joins {
         for (int run = 1; run <= firstRuns + failed * RUNS_PER_FAILURE; run++) {
             Cluster cluster =
                     new Cluster(WholeRuns.settings("join " + run, MEMBERS).withConfig(config));
-            Optional<Opinion> gap = gapAtEnd(cluster);
-            if (gap.isEmpty()) {
+            Optional<Opinion> unknown = runAndFindMissing(cluster);
+            if (unknown.isEmpty()) {
                 cluster.runFor(config.probeInterval().multipliedBy(WholeRuns.PERIODS_AFTER_GOAL));
             } else if (++failed > FAILED_RUNS_MAX) {
-                String missing = "node" + gap.get().about();
+                String missing = "node" + unknown.get().about();
                 throw new GuaranteeBroken(
                         (MEMBERS - 1) + " members joined through node1, and no message was lost. Yet in " + failed
                                 + " of " + run
                                 + " such runs, a view stayed incomplete (a correct solution: hardly ever; allowed: at most "
                                 + FAILED_RUNS_MAX
-                                + "). In the last one, node" + gap.get().viewer() + " does not count " + missing
+                                + "). In the last one, node" + unknown.get().viewer() + " does not count " + missing
                                 + " as a member",
                         missing);
             }
@@ -68,18 +68,18 @@ public final class Joins {
     }
 
     /** Runs until the views are complete, the news has stopped, or the time is over. */
-    private static Optional<Opinion> gapAtEnd(Cluster cluster) {
+    private static Optional<Opinion> runAndFindMissing(Cluster cluster) {
         cluster.act(Simulation::joinAll);
-        Optional<Opinion> gap;
+        Optional<Opinion> unknown;
         int seconds = 0;
         int quietSeconds = 0;
         do {
             seconds++;
             quietSeconds = cluster.carriesNewsInNext(1) ? 0 : quietSeconds + 1;
-            gap = Opinion.all(cluster).stream()
+            unknown = Opinion.all(cluster).stream()
                     .filter(opinion -> !opinion.isActive())
                     .findFirst();
-        } while (gap.isPresent() && seconds < SECONDS_MAX && quietSeconds < QUIET_SECONDS);
-        return gap;
+        } while (unknown.isPresent() && seconds < SECONDS_MAX && quietSeconds < QUIET_SECONDS);
+        return unknown;
     }
 }

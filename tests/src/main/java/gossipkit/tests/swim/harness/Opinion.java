@@ -7,11 +7,7 @@ import gossipkit.tests.swim.Active;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Whether one member of a SWIM cluster (the viewer) believes that another is running. Cluster checks count these.
- *
- * @param isActive whether the viewer holds it ALIVE or SUSPECT
- */
+/** Whether one member of a SWIM cluster (the viewer) believes another to be active: ALIVE or SUSPECT. */
 public record Opinion(int viewer, int about, boolean isActive) {
 
     /** Each member's current opinion of each other member. */
@@ -32,7 +28,6 @@ public record Opinion(int viewer, int about, boolean isActive) {
         return opinions;
     }
 
-    /** The other members' current opinions of the member {@code about}. */
     public static List<Opinion> allOf(Cluster cluster, int about) {
         return all(cluster).stream().filter(opinion -> opinion.about == about).toList();
     }

@@ -36,7 +36,7 @@ public enum Scenario {
     /** All members but one crash at once. */
     OUTAGE(7, ScenarioScripts::outage);
 
-    /** A suspicion lasts 15 s among four to seven members, and 10 s among fewer. A short run outlasts the retention. */
+    /** A suspicion lasts 15 s among four to seven members, and 10 s among fewer. The dead are forgotten early. */
     static final GossipConfig CONFIG =
             GossipConfig.defaults().withSuspicionMultiplier(10).withDeadRetention(Duration.ofSeconds(20));
 
@@ -81,17 +81,18 @@ public enum Scenario {
         SimulationSettings settings = WholeRuns.settings(name(), members).withConfig(CONFIG);
         return switch (this) {
             case PAUSES, METADATA, LOST_REFUTATION -> settings.withLatency(Duration.ZERO, Duration.ZERO);
+            // The arguments are probeInterval and probeTimeout in ms, and suspicionMultiplier.
             case SLOW ->
-                settings.withConfig(frugal(2300, 1000, 14))
+                settings.withConfig(lowTrafficConfig(2300, 1000, 14))
                         .withSeed(2) // With this seed, the relay ticks while it waits for the Ack.
                         .withLatency(Duration.ofMillis(260), Duration.ofMillis(320))
                         .withDuplication(0.2);
-            case FAST -> settings.withConfig(frugal(400, 100, 50));
+            case FAST -> settings.withConfig(lowTrafficConfig(400, 100, 50));
             default -> settings;
         };
     }
 
-    private static GossipConfig frugal(int intervalMillis, int timeoutMillis, int multiplier) {
+    private static GossipConfig lowTrafficConfig(int intervalMillis, int timeoutMillis, int multiplier) {
         return CONFIG.withProbeTimeout(Duration.ofMillis(1))
                 .withProbeInterval(Duration.ofMillis(intervalMillis))
                 .withProbeTimeout(Duration.ofMillis(timeoutMillis))

@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 /** The faults that each SWIM {@link Scenario} injects, and the state that the cluster must reach after each. */
 final class ScenarioScripts {
 
-    /** A member's own probes need 23 s for a crash: 7 ticks until the Ping, one until the suspicion, and 15 s more. */
-    private static final int PATIENCE_SECONDS = 60;
+    /** A member's own probes detect a crash in 23 s: 7 ticks until the Ping, one until the suspicion, and 15 s. */
+    private static final int WAIT_SECONDS_MAX = 60;
 
     /** Longer than a suspicion, than the retention, and than several passes through the probe list. */
     static final int LONG_SECONDS = 22;
 
     /** With one update in each tick, four members need 27 s to pass on what they know of each other. */
-    private static final Duration DRAINED = Duration.ofSeconds(32);
+    private static final Duration DRAIN_TIME = Duration.ofSeconds(32);
 
     /** The accuser pings its suspect again within 5 s, so the suspect refutes as soon as it wakes up. */
     private static final int SUSPECTED_SECONDS = 7;
@@ -35,7 +35,7 @@ final class ScenarioScripts {
     private static final int SUSPICIONS_MAX = 2;
 
     /** The most messages per member and second. Code that never retires an update sends 4. */
-    private static final int LOAD_MAX = 10;
+    private static final int MESSAGE_RATE_MAX = 10;
 
     private final WatchedCluster watched;
     private final Cluster cluster;
@@ -55,7 +55,7 @@ final class ScenarioScripts {
     void crashes() {
         cluster.introduceAll().runForSeconds(LONG_SECONDS);
         if (watched.belief(1, last).isEmpty()) {
-            watched.blame(Harm.MISSED_CRASH, id(last), belief(1, last) + ", so it cannot notice its crash");
+            watched.recordOrThrow(Harm.MISSED_CRASH, id(last), belief(1, last) + ", so it cannot notice its crash");
         }
         crash(last);
         cluster.runForSeconds(2);
@@ -72,7 +72,7 @@ final class ScenarioScripts {
         crash(1);
 
         // Now the sequence numbers pass 127, above which two equal Longs are not the same object.
-        watched.await(PATIENCE_SECONDS, () -> unawareOf(last).isPresent());
+        watched.await(WAIT_SECONDS_MAX, () -> unawareOf(last).isPresent());
         demandStillDead();
         settle();
         crash(4);
@@ -111,7 +111,7 @@ final class ScenarioScripts {
         cluster.runFor(watched.period().multipliedBy(periods));
         List<MemberId> all = watched.suspicions().stream().skip(before).toList();
         if (all.size() > SUSPICIONS_MAX) {
-            watched.blame(
+            watched.recordOrThrow(
                     Harm.FALSE_SUSPICIONS,
                     all.get(0),
                     fault + ". Running members were suspected "
@@ -124,9 +124,9 @@ final class ScenarioScripts {
     void pauses() {
         // The others hear only the refutation. If they ignore it, their later suspicions are too old to be refuted.
         cluster.introduceAll().tell(last, Peer.gossip(Peer.number(last).suspect(0)));
-        cluster.runUntilQuiet(DRAINED);
+        cluster.runUntilQuiet(DRAIN_TIME);
         for (int pause = 1; pause <= 3; pause++) {
-            watched.await(PATIENCE_SECONDS, () -> allBelieveAlive(last));
+            watched.await(WAIT_SECONDS_MAX, () -> allBelieveAlive(last));
             pause();
         }
         watched.inject(
@@ -181,9 +181,9 @@ final class ScenarioScripts {
                             Map.of()));
         }
         cluster.introduceAll();
-        for (int seed = 1; seed <= 2; seed++) {
+        for (int contactNode = 1; contactNode <= 2; contactNode++) {
             crash(last);
-            restart(seed);
+            restart(contactNode);
         }
         settle();
     }
@@ -202,7 +202,7 @@ final class ScenarioScripts {
                 "metadata(" + id(last) + ")",
                 member -> member.metadata(id(last)).orElse(Map.of()));
         if (!known.equals(Map.of("role", "leader", "zone", "a"))) {
-            watched.blame(
+            watched.recordOrThrow(
                     Harm.STALE_METADATA,
                     id(last),
                     id(last)
@@ -210,7 +210,7 @@ final class ScenarioScripts {
                             + new TreeMap<>(known) + " for it");
         }
         if (cluster.carriesNewsInNext(QUIET_SECONDS)) {
-            watched.blame(
+            watched.recordOrThrow(
                     Harm.NOISE,
                     id(last),
                     "nothing had happened for " + (LONG_SECONDS + QUIET_SECONDS)
@@ -226,7 +226,7 @@ final class ScenarioScripts {
         watched.inject(
                 id(last) + " had called leave(), and its process ended " + RETURN_SECONDS + " s later",
                 simulation -> simulation.crash(last));
-        watched.await(PATIENCE_SECONDS, () -> unawareOf(last).isEmpty());
+        watched.await(WAIT_SECONDS_MAX, () -> unawareOf(last).isEmpty());
         restart(1);
         settle();
     }
@@ -243,48 +243,49 @@ final class ScenarioScripts {
 
     void crash(int node) {
         watched.crash(node);
-        watched.await(PATIENCE_SECONDS, () -> unawareOf(node).isEmpty());
+        watched.await(WAIT_SECONDS_MAX, () -> unawareOf(node).isEmpty());
         demand(
                 Harm.MISSED_CRASH,
                 node,
                 unawareOf(node)
-                        .map(belief -> id(node) + " crashed at least " + PATIENCE_SECONDS + " s ago, but " + belief));
+                        .map(belief -> id(node) + " crashed at least " + WAIT_SECONDS_MAX + " s ago, but " + belief));
         watched.demandApplicationsKnow(Harm.MISSED_CRASH, node);
     }
 
-    void restart(int seed) {
+    void restart(int contactNode) {
         watched.restart(last);
-        cluster.act(simulation -> simulation.join(last, seed));
-        Supplier<Optional<String>> anyGap = () -> watched.running().stream()
-                .flatMap(other -> gap(other, last).or(() -> gap(last, other)).stream())
+        cluster.act(simulation -> simulation.join(last, contactNode));
+        Supplier<Optional<String>> anyMissing = () -> watched.running().stream()
+                .flatMap(other -> missingEntry(other, last).or(() -> missingEntry(last, other)).stream())
                 .findFirst();
-        watched.await(RETURN_SECONDS, () -> anyGap.get().isEmpty());
+        watched.await(RETURN_SECONDS, () -> anyMissing.get().isEmpty());
         demand(
                 Harm.EXCLUSION,
                 last,
-                anyGap.get()
+                anyMissing
+                        .get()
                         .map(belief ->
                                 id(last) + " restarted and joined again " + RETURN_SECONDS + " s ago, but " + belief));
         watched.running().forEach(node -> watched.demandApplicationsKnow(Harm.EXCLUSION, node));
     }
 
-    /** Returns just before the member wakes up. */
+    /** Pauses the last member until it is suspected, and then some more. Returns just before it wakes up. */
     private void pause() {
-        String words = "there were only pauses of " + id(last) + ", each shorter than the suspicion timeout";
+        String circumstances = "there were only pauses of " + id(last) + ", each shorter than the suspicion timeout";
         for (int tenths = 0; tenths < 10 * SUSPECTED_SECONDS && allBelieveAlive(last); tenths++) {
-            pauseFor(Duration.ofMillis(100), words);
+            pauseFor(Duration.ofMillis(100), circumstances);
         }
-        pauseFor(Duration.ofSeconds(SUSPECTED_SECONDS), words);
+        pauseFor(Duration.ofSeconds(SUSPECTED_SECONDS), circumstances);
     }
 
-    private void pauseFor(Duration time, String words) {
-        watched.inject(words, simulation -> simulation.pause(last, time.plusMillis(1)));
+    private void pauseFor(Duration time, String circumstances) {
+        watched.inject(circumstances, simulation -> simulation.pause(last, time.plusMillis(1)));
         cluster.runFor(time);
     }
 
     void settle() {
         cluster.runForSeconds(LONG_SECONDS);
-        demandQuiet((long) last * LOAD_MAX * QUIET_SECONDS);
+        demandQuiet((long) last * MESSAGE_RATE_MAX * QUIET_SECONDS);
     }
 
     private void demandQuiet(long messagesMax) {
@@ -295,9 +296,10 @@ final class ScenarioScripts {
         int members = watched.running().size();
         String when = "nothing had happened for " + LONG_SECONDS + " s, but the " + members + " members still ";
         if (watched.changes() > changes) {
-            watched.blame(Harm.NOISE, id(watched.running().get(0)), when + "changed their views, or reported changes");
+            watched.recordOrThrow(
+                    Harm.NOISE, id(watched.running().get(0)), when + "changed their views, or reported changes");
         } else if (sent > messagesMax) {
-            watched.blame(
+            watched.recordOrThrow(
                     Harm.NOISE,
                     id(watched.running().get(0)),
                     when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct solution: about "
@@ -307,7 +309,7 @@ final class ScenarioScripts {
     }
 
     private void demand(Harm harm, int node, Optional<String> wrong) {
-        wrong.ifPresent(sentence -> watched.blame(harm, id(node), sentence));
+        wrong.ifPresent(sentence -> watched.recordOrThrow(harm, id(node), sentence));
     }
 
     /** Describes the first running member that still believes {@code node} ALIVE or SUSPECT. */
@@ -326,7 +328,7 @@ final class ScenarioScripts {
     }
 
     /** What the viewer believes of another member, unless that is ALIVE or SUSPECT. */
-    private Optional<String> gap(int viewer, int node) {
+    private Optional<String> missingEntry(int viewer, int node) {
         return viewer == node || watched.belief(viewer, node).filter(Active::is).isPresent()
                 ? Optional.empty()
                 : Optional.of(belief(viewer, node));

@@ -15,12 +15,10 @@ public final class ViewText {
 
     private ViewText() {}
 
-    /** Formats a view for which there is no expected view. */
     static Holdings of(MemberId owner, List<Member> view) {
         return Holdings.of(owner.value(), byId(view, Map.of()));
     }
 
-    /** Formats a view next to the expected view. */
     public static Holdings of(MemberId owner, List<Member> view, List<Member> expected) {
         return Holdings.of(owner.value(), byId(view, index(expected)), byId(expected, index(view)));
     }
@@ -46,9 +44,9 @@ public final class ViewText {
     private static String text(Member member, Member other) {
         String metadata = member.metadata().isEmpty() ? "" : " " + new TreeMap<>(member.metadata());
         String address = member.address().equals(other.address()) ? "" : " at " + member.address();
-        boolean inTimeOnly = member.toUpdate().equals(other.toUpdate())
+        boolean onlyTimeDiffers = member.toUpdate().equals(other.toUpdate())
                 && !member.lastUpdate().equals(other.lastUpdate());
         return member.state() + "@" + member.incarnation() + metadata + address
-                + (inTimeOnly ? " since " + time(member.lastUpdate()) : "");
+                + (onlyTimeDiffers ? " since " + time(member.lastUpdate()) : "");
     }
 }

@@ -30,7 +30,7 @@ final class WatchedCluster {
     /** A correct solution sends less than a fifth of this in any scenario. */
     private static final int MESSAGES_MAX = 15_000;
 
-    private static final Duration SLICE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Harm judged;
     private final Set<Harm> found = EnumSet.noneOf(Harm.class);
@@ -76,7 +76,7 @@ final class WatchedCluster {
         if (messages > MESSAGES_MAX) {
             String flood = cluster.size() + " members sent more than " + MESSAGES_MAX + " messages in "
                     + step.atMillis() + " ms";
-            blame(Harm.NOISE, step.member(), flood);
+            recordOrThrow(Harm.NOISE, step.member(), flood);
             throw new RuleBroken("G6.no-flood", "a few messages for each member and period", flood);
         }
     }
@@ -98,18 +98,17 @@ final class WatchedCluster {
     private void watchRemoval(SwimStep step, MemberId removed, Optional<MemberState> state) {
         boolean hasLeft = left.contains(removed) && !state.equals(Optional.of(MemberState.DEAD));
         if (!crashed.contains(removed) && !hasLeft && !left.contains(step.member())) {
-            String deed = state.map(now -> "declared " + removed + " " + now)
+            String action = state.map(now -> "declared " + removed + " " + now)
                     .orElse("dropped " + removed + " from its view as if it were dead");
-            blame(
+            recordOrThrow(
                     Harm.FALSE_DEATH,
                     removed,
-                    "at " + step.atMillis() + " ms, " + step.member() + " " + deed + ", but " + removed
+                    "at " + step.atMillis() + " ms, " + step.member() + " " + action + ", but " + removed
                             + " had not crashed; " + circumstances);
         }
     }
 
-    /** @throws GuaranteeBroken if that harm is the one that is judged */
-    void blame(Harm harm, MemberId about, String sentence) {
+    void recordOrThrow(Harm harm, MemberId about, String sentence) {
         if (harm == judged) {
             String settings = config.equals(Scenario.CONFIG)
                     ? ""
@@ -127,7 +126,7 @@ final class WatchedCluster {
             belief(viewer, node)
                     .filter(state -> viewer != node && state != MemberState.SUSPECT)
                     .ifPresent(state -> contradiction(viewer, id, state)
-                            .ifPresent(words -> blame(
+                            .ifPresent(words -> recordOrThrow(
                                     harm,
                                     id,
                                     Peer.number(viewer) + " believes " + id + " " + state + ", but " + words)));
@@ -181,11 +180,10 @@ final class WatchedCluster {
         inject(id + " had restarted", simulation -> simulation.restart(node));
     }
 
-    /** Lets time pass until the condition holds, but for no longer than that. */
     void await(int secondsMax, BooleanSupplier condition) {
-        long slices = Duration.ofSeconds(secondsMax).dividedBy(SLICE);
-        for (long slice = 0; slice < slices && !condition.getAsBoolean(); slice++) {
-            cluster.runFor(SLICE);
+        long polls = Duration.ofSeconds(secondsMax).dividedBy(POLL_INTERVAL);
+        for (long poll = 0; poll < polls && !condition.getAsBoolean(); poll++) {
+            cluster.runFor(POLL_INTERVAL);
         }
     }
 

@@ -15,7 +15,7 @@ public final class WholeRuns {
      */
     public static final double FALSE_ALARM = 7e-12;
 
-    /** Extra periods after a run's goal, since code may crash or hang only then, as the last survivor for example. */
+    /** Periods to run on after the goal is reached: code may crash or hang only then, say as the last survivor. */
     static final int PERIODS_AFTER_GOAL = 2;
 
     private static final int RUNS_MAX = 16;

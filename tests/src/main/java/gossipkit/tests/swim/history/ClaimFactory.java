@@ -23,15 +23,15 @@ final class ClaimFactory {
     private static final List<Map<String, String>> METADATA = List.of(
             Map.of(), Map.of("role", "a"), Map.of("role", "b", "zone", "a"), Map.of("zone", ""), Map.of("role", "a"));
 
-    private static final int MOVES_EVERY = 3;
+    private static final int ADDRESS_CYCLE = 3;
 
     /** After so many incarnations, address and metadata repeat. */
-    static final int CYCLE = MOVES_EVERY * METADATA.size();
+    static final int CYCLE = ADDRESS_CYCLE * METADATA.size();
 
     private ClaimFactory() {}
 
     static MemberUpdate aboutOther(Peer peer, MemberState state, long incarnation) {
-        Address address = (incarnation % MOVES_EVERY == 2 ? peer.moved() : peer).address();
+        Address address = (incarnation % ADDRESS_CYCLE == 2 ? peer.moved() : peer).address();
         Map<String, String> metadata = incarnation == Incarnation.BULKY.number()
                 ? Map.of("key", BULK)
                 : METADATA.get((int) (incarnation % METADATA.size()));

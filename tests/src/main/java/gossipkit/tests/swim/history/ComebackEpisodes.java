@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Generates the parts of a random SWIM history in which a peer dies and is heard of again. See {@link EpisodeGenerator}. */
+/** Generates the episodes (see {@link EpisodeGenerator}) in which a SWIM peer dies and is heard of again. */
 record ComebackEpisodes(Draw draw, HistoryChoices choices, Consumer<Move> history) {
 
-    /** A peer dies or leaves, and returns with a higher incarnation, or the same one, which wins only if forgotten. */
-    void secondLife() {
+    /** A peer dies or leaves, and returns. With an unchanged incarnation, it is accepted only if it was forgotten. */
+    void deathAndReturn() {
         int who = draw.oneIn(3) ? choices.stranger() : choices.peer();
         List<MemberState> states = List.of(
                 draw.of(List.of(SUSPECT, SUSPECT, DEAD)),

@@ -24,7 +24,6 @@ final class CountShrinker {
                 .toList();
     }
 
-    /** @param part the single step with that index */
     static List<Move> parts(int count, IntFunction<Move> part) {
         return count > USUAL_MAX
                 ? List.of()

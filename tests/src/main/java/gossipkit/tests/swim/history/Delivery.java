@@ -98,7 +98,7 @@ sealed interface Delivery extends Move {
             player.peers().request(sender, target, seq);
         }
 
-        /** A peer that asks for a Ping to itself is hard to follow. */
+        /** Also tries another sender if the sender is the target, since such a run is hard to read. */
         @Override
         public List<Move> simpler() {
             Stream<Move> otherSender = Stream.of(Sender.from(target == 2 ? 3 : 2))
@@ -192,9 +192,9 @@ sealed interface Delivery extends Move {
 
         @Override
         public List<Move> simpler() {
-            Flaw tamer = flaw == Flaw.SEQ_SAME_AS_INT ? Flaw.SEQ_ONE_HIGHER : flaw;
+            Flaw milder = flaw == Flaw.SEQ_SAME_AS_INT ? Flaw.SEQ_ONE_HIGHER : flaw;
             return List.of(
-                    gossip(), new Ack(TARGET, back, flaw), new Ack(via, back, Flaw.NONE), new Ack(via, back, tamer));
+                    gossip(), new Ack(TARGET, back, flaw), new Ack(via, back, Flaw.NONE), new Ack(via, back, milder));
         }
 
         @Override

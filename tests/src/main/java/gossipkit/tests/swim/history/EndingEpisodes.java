@@ -24,7 +24,7 @@ import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Generates the last moves of a random SWIM history: situations that {@link EpisodeGenerator} rarely produce by chance. */
+/** Generates the last moves of a random SWIM history: situations that {@link EpisodeGenerator} rarely produces. */
 record EndingEpisodes(Draw draw, HistoryChoices choices, Consumer<Move> history) {
 
     /** How many recent timers fire again. A submission may set idle timers besides the one that matters. */
@@ -33,7 +33,7 @@ record EndingEpisodes(Draw draw, HistoryChoices choices, Consumer<Move> history)
     /** Adds a random ending. Peers 2 and 3 become ALIVE first, so that a probe has a target and a relay. */
     void any() {
         add(new Claim(2, ALIVE, ONE_HIGHER), new Claim(3, ALIVE, ONE_HIGHER), Delivery.gossip());
-        draw.of(List.<Runnable>of(this::leaveWithOpenPings, this::timersFireAgain, this::rumourInEachMessage))
+        draw.of(List.<Runnable>of(this::leaveWithOpenPings, this::timersFireAgain, this::accusationInEachMessage))
                 .run();
     }
 
@@ -53,15 +53,15 @@ record EndingEpisodes(Draw draw, HistoryChoices choices, Consumer<Move> history)
     }
 
     /** Accuses the member in each message that it must answer, so the refutation competes with a suspicion for room. */
-    private void rumourInEachMessage() {
+    private void accusationInEachMessage() {
         Sender sender = from(draw.of(2, 3));
-        List<Move> questions = List.of(
+        List<Move> messages = List.of(
                 new Ping(sender, Seq.USUAL),
                 new PingReq(sender, SELF, Seq.USUAL),
                 new PingReq(sender, sender.peer(), Seq.USUAL),
                 new Ack(REQUESTER, 0, Flaw.NONE));
-        for (Move question : questions) {
-            add(new Claim(sender.peer(), SUSPECT, ONE_HIGHER), new Claim(SELF, choices.accusation(), SAME), question);
+        for (Move message : messages) {
+            add(new Claim(sender.peer(), SUSPECT, ONE_HIGHER), new Claim(SELF, choices.accusation(), SAME), message);
         }
     }
 

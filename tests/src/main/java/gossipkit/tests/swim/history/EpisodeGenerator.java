@@ -70,7 +70,7 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
     }
 
     /** Claims about the member itself, some from before a restart, and then other news. */
-    void rumour() {
+    void claimsAboutSelf() {
         if (draw.oneIn(4)) {
             add(new Update(draw.of(List.of(Key.ROLE, Key.ZONE)), draw.of(List.of(Value.A, Value.B))));
             add(new EarlierLife(choices.any(Difference.values()), ALIVE, SAME));
@@ -112,14 +112,14 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
 
     void relay() {
         request(choices.anybody(), choices.peer());
-        meanwhile(draw.of(REQUESTER, RELAYED));
+        eventDuringPing(draw.of(REQUESTER, RELAYED));
         if (draw.oneIn(4)) {
             add(new Claim(draw.of(SELF, REQUESTER, RELAYED), choices.state(), choices.incarnation()));
         }
         if (draw.oneIn(4)) {
             lateAcks();
         } else if (draw.oneIn(4)) {
-            // The answer to a rumour and the forwarded Ack go to one address.
+            // The refutation and the forwarded Ack go to one address.
             add(new Claim(SELF, choices.accusation(), SAME), new Ack(REQUESTER, 0, Flaw.NONE));
         } else {
             ack();
@@ -141,9 +141,9 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
 
     void probe() {
         add(Ticks.unanswered(1));
-        meanwhile(TARGET);
+        eventDuringPing(TARGET);
         add(new Wait(Span.PROBE_TIMEOUT));
-        meanwhile(TARGET);
+        eventDuringPing(TARGET);
         if (draw.oneIn(2)) {
             int via = draw.of(TARGET, choices.peer(), choices.peer());
             Flaw flaw = draw.of(List.of(Flaw.NONE, Flaw.NONE, Flaw.OTHER_MEMBER, choices.any(Flaw.values())));
@@ -193,7 +193,7 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
     }
 
     /** Treats two peers alike whose name and number collide when concatenated: node10 + 10, and node101 + 0. */
-    void twins() {
+    void collidingNames() {
         MemberState state = draw.of(List.of(SUSPECT, SUSPECT, SUSPECT, ALIVE, DEAD));
         add(
                 new Claim(CROWD, state, Incarnation.exactly(10)),
@@ -204,7 +204,7 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
     }
 
     /** Something happens to that peer, or to all, while a Ping is open. */
-    private void meanwhile(int who) {
+    private void eventDuringPing(int who) {
         switch (draw.below(11)) {
             case 0, 1 -> {
                 add(new Claim(who, choices.state(), choices.incarnation()));
@@ -244,15 +244,15 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
     }
 
     void update() {
-        Key key = draw.of(mostly(Key.values(), 2));
+        Key key = draw.of(favouringFirst(Key.values(), 2));
         add(new Update(key, choices.amongFirst(Value.BULK.ordinal(), Value.values())));
     }
 
-    void oddity() {
+    void unusualCall() {
         switch (draw.below(7)) {
             case 0 -> add(new Duplicate());
             case 1 -> add(new Stall(draw.between(1, 6)));
-            case 2, 3 -> add(new StaleTimer(draw.below(5), draw.of(mostly(STALE_NAMES, 3))));
+            case 2, 3 -> add(new StaleTimer(draw.below(5), draw.of(favouringFirst(STALE_NAMES, 3))));
             case 4 -> add(new Bootstrap(draw.between(1, 3), !draw.oneIn(2), draw.below(5)));
             case 5 -> add(new Query(draw.of(SELF, choices.anybody(), choices.anybody())));
             default ->
@@ -262,8 +262,7 @@ record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> histor
         }
     }
 
-    /** Returns the constants with extra copies of the first, so that it is drawn more often. */
-    private static <T> List<T> mostly(T[] constants, int copies) {
+    private static <T> List<T> favouringFirst(T[] constants, int copies) {
         List<T> all = new ArrayList<>(Collections.nCopies(copies, constants[0]));
         all.addAll(List.of(constants));
         return all;

@@ -32,14 +32,14 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
 
-    /** Histories reach their full length at this index. It is fixed, so a new large history changes no other. */
-    private static final int RAMP = 285;
+    /** A fixed number, so that adding a large history changes no random one. */
+    private static final int FULL_LENGTH_INDEX = 285;
 
     @Override
     public Arbitrary<List<Move>> get() {
         return Scripts.of(
                 "swim history",
-                draw -> draw.number() < WITH_USUAL_PERIODS ? write(draw) : withShortPeriods(write(draw)));
+                draw -> draw.number() < WITH_USUAL_PERIODS ? generate(draw) : withShortPeriods(generate(draw)));
     }
 
     /** An idle timer may fire every 10 ms, so long histories get short periods, unless they choose their own. */
@@ -49,11 +49,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     }
 
     /** The short ones come first, since their failures are easier to read. */
-    private static List<Move> write(Draw draw) {
+    private static List<Move> generate(Draw draw) {
         int number = draw.number();
         int randomOnes = COUNT - LargeHistories.ALL.size() - 1;
         if (number < randomOnes) {
-            return new RandomHistory(draw).any(EVENTS_MIN + (EVENTS_MAX - EVENTS_MIN) * number / RAMP);
+            return new RandomHistory(draw).any(EVENTS_MIN + (EVENTS_MAX - EVENTS_MIN) * number / FULL_LENGTH_INDEX);
         }
         return number < COUNT - 1
                 ? LargeHistories.ALL.get(number - randomOnes)
@@ -71,6 +71,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         if (!Boolean.getBoolean(SharedRuns.MUTATING)) {
             SharedRuns.judge(task, history, () -> play(task, history));
         } else if (task == CRASHES) {
+            // Under mutation testing, the crash check alone plays the history, and fails for any blamed task.
             play(task, history).stream().sorted().forEach(blamed -> play(blamed, history));
         }
     }

@@ -23,17 +23,17 @@ final class HistoryChoices {
     private final Draw draw;
     private final int lastPeer;
     private final boolean awkwardNumbers;
-    private final int oddMemberOneIn;
+    private final int unusualOneIn;
     private final int elsewhereOneIn;
-    private final List<Integer> oddMembers;
+    private final List<Integer> unusualMembers;
 
     HistoryChoices(Draw draw) {
         this.draw = draw;
         lastPeer = draw.between(2, PEER_MAX);
         awkwardNumbers = draw.oneIn(3);
-        oddMemberOneIn = draw.of(2, 3, 4);
+        unusualOneIn = draw.of(2, 3, 4);
         elsewhereOneIn = draw.of(2, 6, 12);
-        oddMembers = draw.mix(IntStream.range(0, Move.CROWD).boxed().toList());
+        unusualMembers = draw.mix(IntStream.range(0, Move.CROWD).boxed().toList());
     }
 
     /** The peers have the numbers from 2 to this one. */
@@ -52,7 +52,7 @@ final class HistoryChoices {
 
     /** Usually a peer; otherwise a role of {@link Move}, an unknown member, or the member under test. */
     int anybody() {
-        return draw.oneIn(oddMemberOneIn) ? draw.of(oddMembers) : peer();
+        return draw.oneIn(unusualOneIn) ? draw.of(unusualMembers) : peer();
     }
 
     /** Decides whether a message comes from the sender's second address. */
@@ -60,7 +60,6 @@ final class HistoryChoices {
         return draw.oneIn(elsewhereOneIn);
     }
 
-    /** That peer, perhaps at its other address. */
     Sender sender(int peer) {
         return new Sender(peer, elsewhere());
     }

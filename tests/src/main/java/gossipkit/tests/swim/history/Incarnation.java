@@ -5,11 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The incarnation number of a claim in a SWIM history: either absolute, or relative to the member's view.
- *
- * @param relative whether the number is added to the incarnation that the member holds
- */
+/** The incarnation of a claim in a SWIM history. If {@code relative}, it is added to the one that the member holds. */
 record Incarnation(boolean relative, long number) {
 
     static final Incarnation SAME = new Incarnation(true, 0);
@@ -37,7 +33,7 @@ record Incarnation(boolean relative, long number) {
         return new Incarnation(false, number);
     }
 
-    long given(long held) {
+    long resolve(long held) {
         return relative ? Math.max(0, held + number) : number;
     }
 

@@ -80,7 +80,7 @@ final class LargeHistories {
         return List.of(Name.LINE_BREAKS.is(1), new ClaimMany(2, 3, ALIVE), GOSSIP, Ticks.unanswered(4), new Stall(20));
     }
 
-    /** The whole queue fits into a message, so code that removes replaced claims only when it sends passes. */
+    /** The whole queue fits into one message, so code may drop replaced claims as late as its next send. */
     private static List<Move> manyRenewals(int claims) {
         return List.of(new ClaimMany(2, 3, ALIVE), GOSSIP, new Renewals(2, claims));
     }
@@ -121,7 +121,7 @@ final class LargeHistories {
                 Ticks.unanswered(3));
     }
 
-    /** The timer of the first suspicion must survive those of all others. They are of one member, to keep views small. */
+    /** The timer of the first suspicion must outlive many later ones. Those concern one peer, to keep views small. */
     private static List<Move> manySuspicions(int timers) {
         List<Move> moves = new ArrayList<>(List.of(new Claim(2, SUSPECT, SAME)));
         for (int timer = 0; timer < timers; timer++) {

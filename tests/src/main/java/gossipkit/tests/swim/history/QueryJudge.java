@@ -106,31 +106,32 @@ final class QueryJudge {
         Clause later = Clause.R1_NULL_IS_REFUSED_LATER;
         switch (choice) {
             case SENDER ->
-                refuse(
+                demandNpe(
                         "handleMessage(null, " + Wording.of(message) + ")",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.handleMessage(null, message));
             case MESSAGE ->
-                refuse(
+                demandNpe(
                         "handleMessage(node2, null)",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.handleMessage(address, null));
             case ONE_SEED ->
-                refuse(
+                demandNpe(
                         "bootstrap([node2, null])",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.bootstrap(Arrays.asList(address, null)));
-            case IS_ALIVE -> refuse("isAlive(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.isAlive(null));
-            case METADATA -> refuse("metadata(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.metadata(null));
-            case TIMER -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
-            case KEY -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
+            case IS_ALIVE -> demandNpe("isAlive(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.isAlive(null));
+            case METADATA ->
+                demandNpe("metadata(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.metadata(null));
+            case TIMER -> demandNpe("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
+            case KEY -> demandNpe("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
             case VALUE ->
-                refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
-            case SEEDS -> refuse("bootstrap(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.bootstrap(null));
+                demandNpe("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
+            case SEEDS -> demandNpe("bootstrap(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.bootstrap(null));
         }
     }
 
-    private void refuse(String text, Clause clause, Consumer<MembershipProtocol> call) {
+    private void demandNpe(String text, Clause clause, Consumer<MembershipProtocol> call) {
         int task = clause == Clause.R1_NULL_IS_REFUSED ? Histories.CRASHES : clause.task();
         if (!watched.callOfTask(task, () -> member.refuses(text, call))) {
             clause.stop(referee, text + " to throw a NullPointerException", "no exception");

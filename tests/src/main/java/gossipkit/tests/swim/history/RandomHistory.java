@@ -27,8 +27,8 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Generates a random SWIM history. Each one draws its own mix of {@link EpisodeGenerator}, so that some histories repeat what
- * is rare in a uniform mix: a second death, a long silence, many relays.
+ * Generates a random SWIM history. Each one has its own mix of episodes (see {@link EpisodeGenerator}), so that some
+ * histories repeat what is rare in a uniform mix: a second death, a long silence, many relays.
  */
 final class RandomHistory {
 
@@ -78,14 +78,14 @@ final class RandomHistory {
             draw.of(mix).run();
             if (event == leaveAt || leaveAt >= 0 && event > leaveAt && draw.oneIn(12)) {
                 moves.add(new Leave());
-                draw.of(List.<Runnable>of(episodes::accusedMember, episodes::rumour))
+                draw.of(List.<Runnable>of(episodes::accusedMember, episodes::claimsAboutSelf))
                         .run();
             }
         }
         if (draw.oneIn(4)) {
             everyOtherCall();
         }
-        // A Sync may count as a send or not, so one before the queue is drained would hide a count that is off by one.
+        // Drains the queue first: a Sync may or may not count as a send, which would hide an off-by-one bug.
         moves.add(new Drain(draw.oneIn(3) ? 1 : DRAIN_TICKS));
         moves.add(new Query(choices.anybody()));
         moves.add(new SyncRequest(choices.sender(choices.anybody())));
@@ -99,20 +99,20 @@ final class RandomHistory {
         moves.add(new Update(Key.ROLE, Value.A));
     }
 
-    private void mixEpisodes(boolean uneven) {
+    private void mixEpisodes(boolean randomWeights) {
         ObjIntConsumer<Runnable> weigh = (episode, weight) ->
-                mix.addAll(Collections.nCopies(uneven ? weight * draw.of(0, 1, 1, 3) : weight, episode));
+                mix.addAll(Collections.nCopies(randomWeights ? weight * draw.of(0, 1, 1, 3) : weight, episode));
         mix.addAll(Collections.nCopies(2, episodes::news));
         mix.addAll(Collections.nCopies(2, () -> moves.add(new Ticks(1, !draw.oneIn(2)))));
         weigh.accept(episodes::news, 5);
-        weigh.accept(episodes::rumour, 2);
+        weigh.accept(episodes::claimsAboutSelf, 2);
         weigh.accept(episodes::relay, 3);
         weigh.accept(episodes::severalRelays, 2);
         weigh.accept(episodes::relayAcrossTick, 1);
         weigh.accept(episodes::probe, 4);
         weigh.accept(episodes::accusedMember, 3);
-        weigh.accept(comebacks::secondLife, 2);
-        weigh.accept(episodes::twins, 1);
+        weigh.accept(comebacks::deathAndReturn, 2);
+        weigh.accept(episodes::collidingNames, 1);
         weigh.accept(comebacks::lateCopy, 1);
         weigh.accept(episodes::flapping, 1);
         weigh.accept(() -> moves.add(Ticks.answered(draw.of(1, 1, 2, 4))), 2);
@@ -120,6 +120,6 @@ final class RandomHistory {
         weigh.accept(() -> moves.add(new Drain(DRAIN_TICKS / 2)), 2);
         weigh.accept(episodes::ack, 2);
         weigh.accept(episodes::update, 2);
-        weigh.accept(episodes::oddity, 3);
+        weigh.accept(episodes::unusualCall, 3);
     }
 }

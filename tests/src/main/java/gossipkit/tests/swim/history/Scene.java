@@ -86,18 +86,16 @@ public final class Scene {
                 member, Tasks.IDS.indexOf(check.task()) + 1, check.rules().toArray(String[]::new));
     }
 
-    /** A scene of {@code node1} with the default settings. */
     public static Scene judging(int task, String... rules) {
         return judging(GossipConfig.defaults(), task, rules);
     }
 
-    /** A scene of {@code node1}. */
     public static Scene judging(GossipConfig config, int task, String... rules) {
         return new Scene(SoloMember.start(config), task, rules);
     }
 
     /**
-     * Runs a check that asks for one outcome only. If that is missing, the model names the cause where it sees one.
+     * Runs a check that tests only an outcome. If it fails, the model judges the same calls to name the cause.
      *
      * @param sameRun plays the calls of the check as a scene
      */
@@ -106,7 +104,7 @@ public final class Scene {
             check.run();
         } catch (RuleBroken broken) {
             sameRun.run();
-            // A report draws the last run.
+            // Plays the failing run again, because the report shows the last run.
             check.run();
             throw broken;
         }
@@ -174,7 +172,6 @@ public final class Scene {
                 .orElseThrow(() -> new AssertionError("no " + peer + " in allMembers()"));
     }
 
-    /** The name and address of the member. */
     public Peer self() {
         return watched.member().self();
     }
@@ -189,7 +186,6 @@ public final class Scene {
         return this;
     }
 
-    /** One Gossip brings those claims. */
     public Scene hears(MemberUpdate... claims) {
         receive(BYSTANDER, Peer.gossip(claims));
         return this;
@@ -210,7 +206,6 @@ public final class Scene {
         return this;
     }
 
-    /** Runs ticks whose Pings are answered at once. */
     public Scene answeredTicks(int count) {
         IntStream.range(0, count).forEach(tick -> peers.tick(true));
         return this;

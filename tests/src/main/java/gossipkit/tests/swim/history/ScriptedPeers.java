@@ -24,7 +24,7 @@ final class ScriptedPeers {
 
     private final HistorySetup setup;
     private final WatchedMember watched;
-    private final List<MemberUpdate> claims = new ArrayList<>();
+    private final List<MemberUpdate> pendingClaims = new ArrayList<>();
     private final Set<Long> answered = new HashSet<>();
     private final Map<Integer, Peer> roles = new HashMap<>();
     private Runnable lastMessage = () -> {};
@@ -51,25 +51,23 @@ final class ScriptedPeers {
 
     /** The next message carries that claim. */
     void claim(MemberUpdate claim) {
-        claims.add(claim);
+        pendingClaims.add(claim);
     }
 
     MemberUpdate claimAbout(int who, MemberState state, Incarnation choice) {
         Peer peer = peer(who);
-        long incarnation = choice.given(held(peer).map(Member::incarnation).orElse(0L));
+        long incarnation = choice.resolve(held(peer).map(Member::incarnation).orElse(0L));
         return peer.id().equals(watched.member().self().id())
                 ? ClaimFactory.aboutSelf(held(peer).orElseThrow(), state, incarnation)
                 : ClaimFactory.aboutOther(Peer.named(peer.id().value()).orElseThrow(), state, incarnation);
     }
 
-    /** Removes and returns the claims that wait for the next message. */
     MemberUpdate[] takeClaims() {
-        MemberUpdate[] taken = claims.toArray(MemberUpdate[]::new);
-        claims.clear();
+        MemberUpdate[] taken = pendingClaims.toArray(MemberUpdate[]::new);
+        pendingClaims.clear();
         return taken;
     }
 
-    /** @param message builds the message from its sender and the waiting claims */
     void send(Sender sender, BiFunction<Peer, MemberUpdate[], GossipMessage> message) {
         Peer peer = peer(sender);
         send(peer.address(), message.apply(peer, takeClaims()));

@@ -17,7 +17,7 @@ record Seq(boolean own, long number) {
     /** The number of indexes that {@link #choice} is called with. */
     static final int CHOICES = 20;
 
-    private static final List<Seq> TAME = List.of(USUAL, exactly(8), exactly(9));
+    private static final List<Seq> ORDINARY = List.of(USUAL, exactly(8), exactly(9));
     private static final List<Seq> FIRST_CHOICES =
             List.of(USUAL, OWN, exactly(0), exactly(-1), exactly(Long.MAX_VALUE), exactly(10));
 
@@ -32,7 +32,7 @@ record Seq(boolean own, long number) {
     }
 
     List<Seq> simpler() {
-        return TAME.stream().takeWhile(other -> !equals(other)).toList();
+        return ORDINARY.stream().takeWhile(other -> !equals(other)).toList();
     }
 
     Optional<String> awkward() {

@@ -28,10 +28,10 @@ record Setting(Name name, int value) implements Move {
         LINE_BREAKS("");
 
         /** The setting's name in {@code GossipConfig} if it is a count, and otherwise empty. */
-        private final String count;
+        private final String configName;
 
-        Name(String count) {
-            this.count = count;
+        Name(String configName) {
+            this.configName = configName;
         }
 
         Move is(int value) {
@@ -41,7 +41,7 @@ record Setting(Name name, int value) implements Move {
 
     @Override
     public void play(Player player) {
-        // Setup has applied the setting before the member was created.
+        // HistorySetup has applied the setting before the member was created.
     }
 
     @Override
@@ -57,11 +57,11 @@ record Setting(Name name, int value) implements Move {
             case LINE_BREAKS -> Optional.of("a line break of Unicode in the name of a peer");
             case TICK_FIRST -> Optional.of("a tick that comes before the timers of the same instant");
             case RETENTION_TENTHS -> Optional.of("a deadRetention of a year").filter(text -> value < 0);
-            default -> Optional.of(name.count + " " + value).filter(text -> isLarge());
+            default -> Optional.of(name.configName + " " + value).filter(text -> isLarge());
         };
     }
 
     private boolean isLarge() {
-        return !name.count.isEmpty() && value > USUAL_MAX;
+        return !name.configName.isEmpty() && value > USUAL_MAX;
     }
 }

@@ -10,11 +10,7 @@ import java.util.stream.IntStream;
 /** A step of a SWIM history in which time passes, or a timer fires. */
 sealed interface Timing extends Move {
 
-    /**
-     * Several ticks, one period apart.
-     *
-     * @param answered whether each Ping gets its Ack at once
-     */
+    /** Several ticks, one period apart. If {@code answered}, each Ping gets its Ack at once. */
     record Ticks(int count, boolean answered) implements Timing {
 
         static Ticks answered(int count) {
@@ -128,11 +124,7 @@ sealed interface Timing extends Move {
         FIRED_WITH_INSERTION
     }
 
-    /**
-     * A timer fires that the member does not wait for.
-     *
-     * @param back 0 for the last timer that has fired, 1 for the one before it
-     */
+    /** Fires a timer that the member does not wait for. {@code back} is 0 for the last fired timer, and so on. */
     record StaleTimer(int back, TimerName name) implements Timing {
 
         @Override

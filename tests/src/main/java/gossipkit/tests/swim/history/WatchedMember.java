@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Hosts one SWIM member under test: makes its calls, fires its timers on time, and shows each result to the model. */
 final class WatchedMember {
 
-    /** Above this many timers per input, a run that has shown a bug ends early, to save time. The rules need two. */
+    /** Above this many timers per input, a run that has shown a bug ends early. Correct code needs only two. */
     private static final int TIMERS_PER_INPUT = 10;
 
     /** Limits the final wait, in which a timer that sets itself again would cause many calls. */
@@ -57,37 +57,34 @@ final class WatchedMember {
         return model;
     }
 
-    /** All Pings that the member has sent, the oldest first. */
     List<Send> pings() {
         return pings;
     }
 
-    /** All actions that the member has returned, the oldest first. */
     List<GossipAction> returned() {
         return returned;
     }
 
-    /** The names of all timers that have fired, the oldest first. */
     List<String> firedTimers() {
         return firedTimers;
     }
 
     Actions receive(Address from, GossipMessage message) {
-        return after(member.receive(from, message), call -> model.message(from, message, call));
+        return finishCall(member.receive(from, message), call -> model.message(from, message, call));
     }
 
     void bootstrap(List<Address> seeds) {
-        after(member.bootstrap(seeds), call -> model.bootstrap(seeds, call));
+        finishCall(member.bootstrap(seeds), call -> model.bootstrap(seeds, call));
     }
 
     void updateMetadata(String key, String value) {
-        after(
+        finishCall(
                 callOfTask(Tasks.METADATA, () -> member.updateMetadata(key, value)),
                 call -> model.updateMetadata(key, value, call));
     }
 
     void leave() {
-        after(callOfTask(Tasks.LEAVE, member::leave), model::leave);
+        finishCall(callOfTask(Tasks.LEAVE, member::leave), model::leave);
     }
 
     /** A crash in a method that only one task writes is blamed on that task. */
@@ -98,7 +95,7 @@ final class WatchedMember {
         return result;
     }
 
-    /** A stub in handleTimer is blamed on the task that writes that branch, and does nothing in scenes of earlier ones. */
+    /** Fires a timer. A stub in handleTimer is blamed on {@code task}, and is ignored in checks of earlier tasks. */
     private Actions fire(String name, int task) {
         try {
             return member.fire(name);
@@ -116,7 +113,7 @@ final class WatchedMember {
     /** Fires a timer that the member does not wait for, unless it has just asked for one of that name. */
     void fireStale(String name) {
         if (!member.timers().has(name)) {
-            after(fire(name, Tasks.DEATH), call -> model.timer(name, call, true));
+            finishCall(fire(name, Tasks.DEATH), call -> model.timer(name, call, true));
         }
     }
 
@@ -132,7 +129,7 @@ final class WatchedMember {
             member.setClock(nextTick);
         }
         nextTick = member.now().plus(member.config().probeInterval());
-        return after(member.tick(), model::tick);
+        return finishCall(member.tick(), model::tick);
     }
 
     /** Lets the time pass, but at most until the next tick is due. */
@@ -173,7 +170,7 @@ final class WatchedMember {
     private void passUntil(Duration end) {
         member.passUntil(end, timer -> {
             if (!timer.due().equals(member.now())) {
-                settle();
+                judgeDeadlines();
                 member.setClock(timer.due());
             }
             if (firedTimers.size() > TIMERS_PER_INPUT * member.inputs()) {
@@ -183,17 +180,17 @@ final class WatchedMember {
             int task = model.mayEndSuspicion(member.clock()) ? Tasks.DEATH : Tasks.SUSPICION;
             judge(fire(timer.name(), task), call -> model.timer(timer.name(), call, false));
         });
-        settle();
+        judgeDeadlines();
     }
 
-    private void settle() {
+    private void judgeDeadlines() {
         if (!referee.isLost()) {
             model.settled(member.clock());
         }
     }
 
     /** Judges a call, and runs the timers that it has scheduled without a delay. */
-    private Actions after(Actions actions, Consumer<Call> judgement) {
+    private Actions finishCall(Actions actions, Consumer<Call> judgement) {
         judge(actions, judgement);
         passUntil(member.now());
         return actions;

@@ -33,12 +33,10 @@ final class AnswerJudge {
         this.referee = referee;
     }
 
-    /** P3: a Ping has come. */
     void judgeAck(Address from, long seq, MemberId asker, SentMessages sends) {
         judgeAck(from, seq, asker, sends, Clause.P3_PING_IS_ANSWERED);
     }
 
-    /** P3: a PingReq has come whose target is the member itself. */
     void judgeRequestForItself(Address from, PingReq request, SentMessages sends) {
         List<Send> pings = sends.take(Ping.class);
         if (!pings.isEmpty()) {
@@ -72,7 +70,6 @@ final class AnswerJudge {
         }
     }
 
-    /** J2: a SyncRequest has come. */
     void judgeSync(Address from, MemberId asker, SentMessages sends) {
         List<Send> syncs = sends.take(Sync.class);
         if (from.equals(view.self().address()) || syncs.isEmpty() && view.hasLeft()) {
@@ -92,13 +89,15 @@ final class AnswerJudge {
     }
 
     private void judgeWholeView(GossipMessage sync, MemberId asker) {
-        Set<MemberId> told = sync.updates().stream().map(MemberUpdate::id).collect(Collectors.toSet());
+        Set<MemberId> listed = sync.updates().stream().map(MemberUpdate::id).collect(Collectors.toSet());
         for (Member member : view.all()) {
-            boolean secret = view.isDeadStranger(member.id());
-            if (!secret && !told.contains(member.id())) {
+            boolean mustBeOmitted = view.isDeadStranger(member.id());
+            if (!mustBeOmitted && !listed.contains(member.id())) {
                 (view.isSelf(member.id()) ? Clause.G1_SYNC_HAS_OWN_CLAIM : Clause.G1_SYNC_HAS_WHOLE_VIEW)
                         .note(referee, Wording.of(member) + " in the Sync", "a Sync without it: " + Wording.of(sync));
-            } else if (secret && told.contains(member.id()) && !member.id().equals(asker)) {
+            } else if (mustBeOmitted
+                    && listed.contains(member.id())
+                    && !member.id().equals(asker)) {
                 Clause.M4_DEAD_STRANGER_IS_NOT_PASSED_ON.note(
                         referee,
                         "no " + member.id() + " in the Sync, since the first claim about it was " + member.state(),
@@ -107,7 +106,6 @@ final class AnswerJudge {
         }
     }
 
-    /** J1: the host has called bootstrap. */
     void judgeBootstrap(List<Address> seeds, SentMessages sends) {
         Member self = view.self();
         SyncRequest request = new SyncRequest(self.id(), List.of(self.toUpdate()));

@@ -6,13 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * The result of one call of the SWIM member under test, which the {@link Model} judges.
- *
- * @param now what its clock showed
- * @param actions what the call returned
- * @param view what {@code allMembers()} returned after it
- */
+/** One call of the SWIM member under test: its time, what it returned, and {@code allMembers()} after it. */
 public record Call(Instant now, Actions actions, List<Member> view) {
 
     /** A placeholder with no actions and no view, for an instant without a call. */

@@ -66,9 +66,9 @@ final class ClaimMerger {
         if (view.claim(claim.id()).map(claim::supersedes).orElse(true)) {
             adopt(claim, now);
         } else {
-            view.lost(claim);
-            queue.heardInVain(claim.id());
-            suspicions.heardInVain(claim, now);
+            view.recordLoss(claim);
+            queue.recordLosingClaim(claim.id());
+            suspicions.recordLosingClaim(claim, now);
         }
     }
 

@@ -28,12 +28,12 @@ final class FanoutJudge {
         this.referee = referee;
     }
 
-    /** G4: after {@code updateMetadata} or {@code leave}. */
+    /** G4: judges the Gossip of {@code updateMetadata} or {@code leave}. */
     void judgeAnnouncement(SentMessages sends) {
         judgeAnnouncement(sends.take(Gossip.class), config.fanout(), config.fanout(), sends);
     }
 
-    /** S2 and G4: after a claim from that address that the member refutes. */
+    /** S2 and G4: judges the messages that refute a claim which came from {@code from}. */
     void judgeRefutation(Address from, SentMessages sends) {
         List<Send> gossips = sends.take(Gossip.class);
         gossips.removeIf(send -> send.to().equals(from));
@@ -70,7 +70,7 @@ final class FanoutJudge {
         }
     }
 
-    private void judgeAnnouncement(List<Send> gossips, int placesMin, int placesMax, SentMessages sends) {
+    private void judgeAnnouncement(List<Send> gossips, int countMin, int countMax, SentMessages sends) {
         List<Member> candidates = view.activeOthers();
         for (Send send : sends.all()) {
             if (!gossips.contains(send)) {
@@ -81,16 +81,15 @@ final class FanoutJudge {
         if (!judgeReceivers(gossips, view.activeOthers(), Clause.G4_DISTINCT_RECEIVERS)) {
             return;
         }
-        // A member that is answered at another address than the view has may be a candidate or not.
+        // If the call has answered a member at an address that the view lacks, Gossip to that member is optional.
         long sure = candidates.stream()
                 .filter(member -> !sends.isAddressee(member.id()))
                 .count();
-        if (gossips.size() < Math.min(placesMin, sure) || gossips.size() > Math.min(placesMax, candidates.size())) {
-            String answered =
-                    placesMin < config.fanout() ? ", and the sender of the refuted claim takes one place" : "";
+        if (gossips.size() < Math.min(countMin, sure) || gossips.size() > Math.min(countMax, candidates.size())) {
+            String answered = countMin < config.fanout() ? ", and the sender of the refuted claim takes one place" : "";
             Clause.G4_NUMBER_OF_RECEIVERS.note(
                     referee,
-                    "Gossip with " + Wording.of(view.self()) + " to " + Math.min(placesMin, sure) + " of "
+                    "Gossip with " + Wording.of(view.self()) + " to " + Math.min(countMin, sure) + " of "
                             + Wording.list(candidates, member -> member.id().value()) + ": fanout is " + config.fanout()
                             + answered,
                     "Gossip to " + gossips.size() + ": " + Wording.list(gossips, send -> Wording.receiver(send.to())));
@@ -106,27 +105,27 @@ final class FanoutJudge {
      */
     void judgeTick(
             List<Send> gossips, List<Member> candidates, List<MemberUpdate> replaced, SentMessages sends, Call call) {
-        int contacts = sends.all().size();
+        int sent = sends.all().size();
         if (gossips.stream().anyMatch(send -> send.message().updates().isEmpty())) {
             Clause.G3_NO_EMPTY_GOSSIP.note(referee, "no Gossip without updates", Wording.ofAll(gossips));
-        } else if (contacts > config.fanout()) {
+        } else if (sent > config.fanout()) {
             Clause.G3_AT_MOST_FANOUT.note(
                     referee,
                     "at most " + config.fanout() + " messages from tick(), the Ping included, since fanout is "
                             + config.fanout(),
                     Wording.count(sends.all()));
-        } else if (contacts < Math.min(config.fanout(), view.clusterSize() - 1)) {
+        } else if (sent < Math.min(config.fanout(), view.clusterSize() - 1)) {
             List<MemberUpdate> queued = queuedBefore(replaced);
             if (call.actions().carryNews()) {
                 queue.passedOver(queued, Math.min(config.fanout(), view.clusterSize() - 1), call);
             } else {
                 queue.judgeEmpty(queued, candidates.size() + 1 - view.clusterSize());
             }
-        } else if (contacts == 1 && !call.actions().carryNews()) {
+        } else if (sent == 1 && !call.actions().carryNews()) {
             // The Ping is the only way out for news. It need not tell its receiver that the receiver is ALIVE.
             List<MemberUpdate> queued = queuedBefore(replaced);
             queued.removeIf(claim -> claim.address().equals(sends.all().get(0).to()));
-            queue.passedOver(queued, contacts, call);
+            queue.passedOver(queued, sent, call);
         }
     }
 
@@ -137,11 +136,7 @@ final class FanoutJudge {
         return queued;
     }
 
-    /**
-     * Returns whether all receivers are correct.
-     *
-     * @param distinct the clause to blame if a receiver gets two messages
-     */
+    /** Returns whether all receivers are correct. Blames {@code distinct} if a receiver gets two messages. */
     boolean judgeReceivers(List<Send> gossips, List<Member> active, Clause distinct) {
         Set<Address> receivers = new HashSet<>();
         for (Send send : gossips) {

@@ -19,10 +19,7 @@ final class MergeBlame {
 
     private MergeBlame() {}
 
-    /**
-     * @param before what was held of that member before the message
-     * @param claims what the message claims about it
-     */
+    /** For a wrong entry about another member, given the entry before the message and the claims about it. */
     static Reason ofOther(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
         boolean clearedWithoutClaim = difference.isStep(MemberState.SUSPECT, MemberState.ALIVE)
                 && claims.stream().noneMatch(claim -> claim.state() == MemberState.ALIVE)
@@ -41,8 +38,8 @@ final class MergeBlame {
             return BEYOND_LIMIT;
         }
         return before.isEmpty() && difference.found().isEmpty()
-                ? ofStranger(difference)
-                : ofOrder(difference, before, claims);
+                ? ofUnknownMember(difference)
+                : ofWrongWinner(difference, before, claims);
     }
 
     private static Clause withoutClaim(Difference difference) {
@@ -67,21 +64,20 @@ final class MergeBlame {
                 : Clause.M2_ADDRESS_AND_METADATA.since("the winning claim says so");
     }
 
-    private static Reason ofStranger(Difference difference) {
+    private static Reason ofUnknownMember(Difference difference) {
         Clause clause = isActive(difference.expected())
                 ? Clause.M1_NEW_MEMBER_IS_STORED
                 : Clause.M4_DEAD_STRANGER_IS_REMEMBERED;
         return clause.since("every claim about an unknown member wins");
     }
 
-    /** The state or the incarnation is wrong. */
-    private static Reason ofOrder(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
+    private static Reason ofWrongWinner(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
         MemberUpdate winner = difference.expected().orElseThrow().toUpdate();
         Optional<MemberUpdate> kept = before.map(Member::toUpdate).filter(difference::isFoundAs);
         if (kept.isPresent()) {
             boolean comesBack = !isActive(before) && Active.is(winner.state());
             return (comesBack ? Clause.L3_HIGHER_INCARNATION_WINS : Clause.M1_GREATER_CLAIM_WINS)
-                    .since("this claim wins over " + rank(kept.get()));
+                    .since("this claim wins over " + brief(kept.get()));
         }
         Optional<MemberUpdate> stored =
                 claims.stream().filter(difference::isFoundAs).findFirst();
@@ -91,20 +87,17 @@ final class MergeBlame {
         // Within one message, a later winner may have been missed, or a later loser stored.
         return claims.indexOf(winner) > claims.indexOf(stored.get())
                         && !difference.expected().equals(before)
-                ? Clause.M1_GREATER_CLAIM_WINS.since("this claim wins over " + rank(stored.get()))
-                : Clause.M1_OTHER_CLAIM_LOSES.since("the claim " + rank(stored.get()) + " does not win over it");
+                ? Clause.M1_GREATER_CLAIM_WINS.since("this claim wins over " + brief(stored.get()))
+                : Clause.M1_OTHER_CLAIM_LOSES.since("the claim " + brief(stored.get()) + " does not win over it");
     }
 
-    /**
-     * @param before what the member held of itself before the message
-     * @param claims what the message claims about it
-     */
+    /** For the member's wrong entry about itself, given the entry before the message and the claims about it. */
     static Reason ofSelf(Difference difference, Member before, List<MemberUpdate> claims) {
         if (before.state() == MemberState.LEFT) {
             boolean refuting = !difference.expected().equals(Optional.of(before));
             return Clause.L2_REFUTES_WITH_LEFT.since(
                     refuting
-                            ? "it has left, and a claim about it wins over " + rank(before.toUpdate())
+                            ? "it has left, and a claim about it wins over " + brief(before.toUpdate())
                             : "it has left, and no claim of the message wins over that");
         } else if (!difference.isFound(MemberState.ALIVE)) {
             return Clause.S6.since("it is the member itself, and has not left");
@@ -118,7 +111,7 @@ final class MergeBlame {
             return Clause.S5_NEVER_DECREASES.since("it had the incarnation " + before.incarnation() + " before");
         }
         return ofIgnored(claims, before)
-                .or(() -> greatest(claims, before).map(claim -> ofRefuted(difference, before, claim)))
+                .or(() -> decisiveClaim(claims, before).map(claim -> ofRefuted(difference, before, claim)))
                 .orElse(
                         claims.isEmpty()
                                 ? Clause.S5_NO_OTHER_CHANGE.since("the message has no claim about it")
@@ -126,7 +119,7 @@ final class MergeBlame {
     }
 
     private static Reason ofRefuted(Difference difference, Member before, MemberUpdate claim) {
-        String why = "it has to refute the claim " + rank(claim);
+        String why = "it has to refute the claim " + brief(claim);
         if (claim.state() == MemberState.ALIVE) {
             boolean higher = claim.incarnation() > before.incarnation();
             return Clause.S4_EARLIER_LIFE_IS_REFUTED.since(why + ", which has "
@@ -144,16 +137,15 @@ final class MergeBlame {
 
     /** The clause that makes the member ignore the message's claims about itself; empty if none applies. */
     static Optional<Reason> ofIgnored(List<MemberUpdate> claims, Member self) {
-        return greatest(claims, self)
+        return decisiveClaim(claims, self)
                 .filter(claim -> claim.incarnation() < self.incarnation() || claim.equals(self.toUpdate()))
                 .map(claim -> claim.equals(self.toUpdate())
                         ? Clause.S4_SAME_CLAIM_IS_IGNORED.since("the claim about it equals its own")
-                        : Clause.S3.since("the claim " + rank(claim) + " about it is below its incarnation "
+                        : Clause.S3.since("the claim " + brief(claim) + " about it is below its incarnation "
                                 + self.incarnation()));
     }
 
-    /** The claim about the member itself that decides how it answers. */
-    private static Optional<MemberUpdate> greatest(List<MemberUpdate> claims, Member self) {
+    private static Optional<MemberUpdate> decisiveClaim(List<MemberUpdate> claims, Member self) {
         return claims.stream()
                 .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= ClaimMerger.INCARNATION_MAX)
                 .max(Comparator.comparing(MemberUpdate::incarnation)
@@ -161,7 +153,7 @@ final class MergeBlame {
                         .thenComparing(claim -> !claim.equals(self.toUpdate())));
     }
 
-    private static String rank(MemberUpdate claim) {
+    private static String brief(MemberUpdate claim) {
         return claim.state() + "@" + claim.incarnation();
     }
 

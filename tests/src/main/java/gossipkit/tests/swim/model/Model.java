@@ -43,7 +43,7 @@ public final class Model {
 
     private static final Reason AFTER_LEAVE =
             Clause.L1_LATER_CALLS_DO_NOTHING.since("this call does nothing after leave");
-    private static final Reason IDLE =
+    private static final Reason HAS_LEFT =
             Clause.L2_TICKS_AND_TIMERS_DO_NOTHING.since("the member has left, and probes nobody");
 
     private final GossipConfig config;
@@ -52,7 +52,7 @@ public final class Model {
     private final NewsQueue queue;
     private final ScheduledWakeups wakeups;
     private final SuspicionTimers suspicions;
-    private final ClaimMerger beliefs;
+    private final ClaimMerger merger;
     private final ProbeJudge probes;
     private final RelayJudge relays;
     private final PingJudge pings;
@@ -69,12 +69,12 @@ public final class Model {
         queue = new NewsQueue(view, referee);
         wakeups = new ScheduledWakeups(config);
         suspicions = new SuspicionTimers(config, view, wakeups, referee);
-        beliefs = new ClaimMerger(view, queue, order, suspicions);
+        merger = new ClaimMerger(view, queue, order, suspicions);
         relays = new RelayJudge(config, view, referee);
         probes = new ProbeJudge(config, view, wakeups, referee);
         pings = new PingJudge(view, order, probes, referee);
-        timeouts = new TimeoutJudge(
-                view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
+        timeouts =
+                new TimeoutJudge(view, merger, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
         answers = new AnswerJudge(view, referee);
         fanout = new FanoutJudge(config, view, queue, referee);
         judgeView(birth, difference -> Clause.V2_KNOWS_ONLY_ITSELF.since("the member has just been made"));
@@ -102,22 +102,22 @@ public final class Model {
 
     public void tick(Call call) {
         if (view.hasLeft()) {
-            judgeView(call, difference -> IDLE);
-            finishIdle(sends(call, false), call);
+            judgeView(call, difference -> HAS_LEFT);
+            finishAfterLeave(sends(call, false), call);
             return;
         }
         List<Member> candidates = view.activeOthers();
         SentMessages sends = sends(call, false);
         relays.ticked(call);
         probes.ticked(call);
-        List<MemberUpdate> replaced = new ArrayList<>(beliefs.forget(config.deadRetention(), call));
+        List<MemberUpdate> replaced = new ArrayList<>(merger.forget(config.deadRetention(), call));
         Set<MemberId> onlyRelayed = new HashSet<>(relays.unanswered(call));
         onlyRelayed.removeIf(probes::lacksDirectAck);
         replaced.addAll(timeouts.follow(call, false, onlyRelayed));
-        pings.judgeNumbers(call, false);
+        pings.judgeSeqs(call, false);
         pings.judgeTick(candidates, sends, call);
         List<Send> gossips = sends.take(Gossip.class);
-        beliefs.judgeReports(call.actions(), referee);
+        merger.judgeReports(call.actions(), referee);
         fanout.judgeReceivers(gossips, candidates, Clause.G3_DISTINCT_RECEIVERS);
         sends.judgeForm(replaced);
         queue.count(sends, candidates.size() + 1 - view.clusterSize());
@@ -125,19 +125,15 @@ public final class Model {
         endCall();
     }
 
-    /**
-     * Judges a call of {@code handleTimer}.
-     *
-     * @param stale whether the name is unknown, or has fired before
-     */
+    /** Judges a call of {@code handleTimer}. A timer is {@code stale} if its name is unknown, or has fired before. */
     public void timer(String name, Call call, boolean stale) {
         SentMessages sends = sends(call, false);
         if (view.hasLeft()) {
             Difference.between(view, call.view()).stream()
                     .filter(difference -> !difference.isStep(MemberState.SUSPECT, MemberState.DEAD))
-                    .forEach(difference -> difference.blame(IDLE, view, referee));
+                    .forEach(difference -> difference.blame(HAS_LEFT, view, referee));
             view.follow(call.view());
-            finishIdle(sends, call);
+            finishAfterLeave(sends, call);
         } else if (stale && !sends.all().isEmpty()) {
             Clause.T5.stop(
                     referee,
@@ -146,9 +142,9 @@ public final class Model {
             endCall();
         } else {
             int sizeBefore = view.clusterSize();
-            probes.judgeRequests(relays.withoutOwn(sends.take(PingReq.class)), call);
+            probes.judgeRequests(relays.rejectRelayed(sends.take(PingReq.class)), call);
             List<MemberUpdate> replaced = timeouts.follow(call, stale, relays.fired(name));
-            beliefs.judgeReports(call.actions(), referee);
+            merger.judgeReports(call.actions(), referee);
             sends.judgeForm(replaced);
             queue.count(sends, sizeBefore - view.clusterSize());
             endCall();
@@ -180,7 +176,7 @@ public final class Model {
         boolean refuting = merge(message.updates(), call);
         SentMessages sends = sends(call, refuting);
         suspicions.judgeTimers(call, 0);
-        pings.judgeNumbers(call, true);
+        pings.judgeSeqs(call, true);
         if (message instanceof Ping ping) {
             answers.judgeAck(from, ping.seq(), ping.from(), sends);
         } else if (message instanceof PingReq request && view.isSelf(request.target())) {
@@ -205,7 +201,7 @@ public final class Model {
         Member self = view.self();
         Map<MemberId, Optional<Member>> before = new HashMap<>();
         claims.forEach(claim -> before.put(claim.id(), view.get(claim.id())));
-        boolean refuting = beliefs.merge(claims, call.now());
+        boolean refuting = merger.merge(claims, call.now());
         if (refuting && !view.hasLeft()) {
             answers.judgeRaisedIncarnation(self, claims, call);
         }
@@ -249,7 +245,7 @@ public final class Model {
     private void renew(MemberState state, Map<String, String> metadata, Call call, Function<Difference, Reason> blame) {
         boolean renewed = !view.hasLeft();
         if (renewed) {
-            beliefs.renew(state, view.self().incarnation() + 1, metadata, call.now());
+            merger.renew(state, view.self().incarnation() + 1, metadata, call.now());
         }
         judgeView(call, renewed ? blame : difference -> AFTER_LEAVE);
         SentMessages sends = sends(call, renewed);
@@ -261,7 +257,6 @@ public final class Model {
         finish(sends, call);
     }
 
-    /** Judges a call that must not change the view. */
     public void unchanged(Reason reason, Call call) {
         judgeView(call, difference -> reason);
         endCall();
@@ -271,6 +266,7 @@ public final class Model {
         view.judge(call.view(), blame, referee);
     }
 
+    /** Records the timers and PingReqs of a call. {@code renewed} is true if the call makes a new own claim. */
     private SentMessages sends(Call call, boolean renewed) {
         wakeups.add(call);
         probes.noteRequests(call);
@@ -279,11 +275,10 @@ public final class Model {
         return sends;
     }
 
-    /** A tick or a timer after {@code leave}. */
-    private void finishIdle(SentMessages sends, Call call) {
+    private void finishAfterLeave(SentMessages sends, Call call) {
         List<Send> sent = sends.take(GossipMessage.class);
         if (!sent.isEmpty()) {
-            IDLE.clause().note(referee, "no message, since the member has left", Wording.ofAll(sent));
+            HAS_LEFT.clause().note(referee, "no message, since the member has left", Wording.ofAll(sent));
         }
         finish(sends, call);
     }
@@ -291,7 +286,7 @@ public final class Model {
     private void finish(SentMessages sends, Call call) {
         sends.judgeForm(List.of());
         if (!view.hasLeft()) {
-            beliefs.judgeReports(call.actions(), referee);
+            merger.judgeReports(call.actions(), referee);
             queue.count(sends, 0);
         } else if (call.actions().changes().stream().anyMatch(change -> view.isSelf(change.member()))) {
             Clause.M4_NO_OTHER_REPORT.note(

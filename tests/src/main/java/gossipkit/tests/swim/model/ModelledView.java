@@ -32,13 +32,12 @@ final class ModelledView {
     /** The members that were DEAD or LEFT when first heard of, and of whom nothing newer is known (M4). */
     private final Set<MemberId> deadStrangers = new HashSet<>();
 
-    /** States that the member should have moved others to by now, and has not. */
+    /** For each entry whose deadline the member has missed, the state that it should have by now. */
     private final Map<Member, MemberState> overdue = new HashMap<>();
 
-    /** For each claim that was heard, whether it has ever won. */
-    private final Map<MemberUpdate, Boolean> heard = new HashMap<>();
+    private final Map<MemberUpdate, Boolean> hasEverWon = new HashMap<>();
 
-    /** What the model held of others before it took over a mistake of this call. */
+    /** The correct entries that the model has overwritten in this call, to follow a bug of the member. */
     private final Map<MemberId, Member> pinned = new HashMap<>();
 
     private int clusterSize = 1;
@@ -64,7 +63,6 @@ final class ModelledView {
         return Optional.ofNullable(members.get(id));
     }
 
-    /** What is held of that member, as a claim. */
     Optional<MemberUpdate> claim(MemberId id) {
         return Optional.ofNullable(claims.get(id));
     }
@@ -78,14 +76,13 @@ final class ModelledView {
         return sorted;
     }
 
-    /** The others that are ALIVE or SUSPECT. */
     List<Member> activeOthers() {
         List<Member> active = new ArrayList<>(sorted);
         active.removeIf(member -> !isActive(member) || isSelf(member.id()));
         return active;
     }
 
-    /** Whose address that is, and in which state the member is: for a receiver that should get no message. */
+    /** Names the member at the address, and its state, for a failure about a wrong receiver. */
     String describe(Address address) {
         return Wording.receiver(address)
                 + at(address)
@@ -93,7 +90,6 @@ final class ModelledView {
                         .orElse(", an address that no member in the view has now");
     }
 
-    /** The member with that address. */
     Optional<Member> at(Address address) {
         return sorted.stream()
                 .filter(member -> member.address().equals(address))
@@ -105,7 +101,7 @@ final class ModelledView {
     }
 
     /** Records that the member's entry should have reached this state by now. */
-    void isOverdue(MemberId id, MemberState state) {
+    void markOverdue(MemberId id, MemberState state) {
         overdue.put(members.get(id), state);
     }
 
@@ -120,7 +116,7 @@ final class ModelledView {
     }
 
     /** The entry that a report shows as expected: without adopted bugs, and with any overdue state. */
-    Member asItIsDue(Member followed) {
+    Member expectedInReport(Member followed) {
         Member held = pinned.getOrDefault(followed.id(), followed);
         MemberState state = overdue.getOrDefault(held, held.state());
         return new Member(held.id(), state, held.incarnation(), held.address(), held.metadata(), held.lastUpdate());
@@ -135,7 +131,7 @@ final class ModelledView {
         Member member =
                 new Member(claim.id(), claim.state(), claim.incarnation(), claim.address(), claim.metadata(), now);
         claims.put(claim.id(), claim);
-        heard.put(claim, true);
+        hasEverWon.put(claim, true);
         Member before = replace(member);
         if (before == null && !isActive(member)) {
             deadStrangers.add(member.id());
@@ -147,13 +143,12 @@ final class ModelledView {
         }
     }
 
-    /** That claim was heard, and has lost. */
-    void lost(MemberUpdate claim) {
-        heard.putIfAbsent(claim, false);
+    void recordLoss(MemberUpdate claim) {
+        hasEverWon.putIfAbsent(claim, false);
     }
 
     boolean hasAlwaysLost(MemberUpdate claim) {
-        return !heard.getOrDefault(claim, true);
+        return !hasEverWon.getOrDefault(claim, true);
     }
 
     /** Stores a member without touching its claim, and returns what was held before, or null. */

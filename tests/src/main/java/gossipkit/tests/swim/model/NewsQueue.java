@@ -38,9 +38,9 @@ final class NewsQueue {
         private int olderSends;
 
         /** Whether a member that does not restart the count may have retired it. */
-        private boolean spentWithOlderSends;
+        private boolean retirableWithOlder;
 
-        private boolean everChosen;
+        private boolean sentByChoice;
         private Optional<ShortTick> passedOver = Optional.empty();
 
         Entry(MemberUpdate claim, int fullCallsBefore) {
@@ -54,7 +54,7 @@ final class NewsQueue {
     private final Map<MemberId, Entry> entries = new LinkedHashMap<>();
 
     /** The members about which a losing claim arrived after their update was retired. */
-    private final Set<MemberId> heardInVain = new HashSet<>();
+    private final Set<MemberId> lostAfterRetiring = new HashSet<>();
 
     /** How many calls have sent a message that had no room for more. */
     private int fullCalls;
@@ -68,10 +68,10 @@ final class NewsQueue {
         Entry entry = new Entry(claim, fullCalls);
         Entry older = entries.put(claim.id(), entry);
         entry.olderSends = older == null ? 0 : older.olderSends + older.sendsWithSyncs;
-        mayRetire(entry);
-        heardInVain.remove(claim.id());
+        updateRetirement(entry);
+        lostAfterRetiring.remove(claim.id());
         if (!Active.is(claim.state())) {
-            entries.values().forEach(this::mayRetire);
+            entries.values().forEach(this::updateRetirement);
         }
     }
 
@@ -79,32 +79,32 @@ final class NewsQueue {
         entries.remove(id);
     }
 
-    void heardInVain(MemberId id) {
+    void recordLosingClaim(MemberId id) {
         if (!entries.containsKey(id)) {
-            heardInVain.add(id);
+            lostAfterRetiring.add(id);
         }
     }
 
     /**
-     * Counts what one call sends. Its messages have no order, so the compulsory copies are taken to be the last.
+     * Counts the updates that one call sends. Copies that a rule requires may exceed the limit, so they count last.
      *
-     * @param deaths how many members died in the same instant, so that n may count them or not
+     * @param deaths how many members died in this instant; the cluster size n may include them or not
      */
     void count(SentMessages sends, int deaths) {
         fullCalls += sends.isAnyFull() ? 1 : 0;
         int limit = limit(view.clusterSize() + deaths);
         sends.forEachCopy((send, claim) -> {
-            if (!isWholeView(send) && !sends.isCompulsory(send, claim.id())) {
+            if (!isWholeView(send) && !sends.isRequiredCopy(send, claim.id())) {
                 judgeCopy(send, claim, limit);
                 countCopy(claim, 1);
             }
         });
         sends.forEachCopy((send, claim) -> {
-            if (isWholeView(send) || sends.isCompulsory(send, claim.id())) {
+            if (isWholeView(send) || sends.isRequiredCopy(send, claim.id())) {
                 countCopy(claim, isWholeView(send) ? 0 : 1);
             }
         });
-        // A second copy in one message breaks G1. Whether the member has counted it is no matter of G2.
+        // A second copy in one message breaks G1. For G2, the member may count it or not.
         sends.repeatedCopies().forEach(claim -> countCopy(claim, 0));
     }
 
@@ -121,16 +121,16 @@ final class NewsQueue {
         } else if (held && entry.sends >= limit) {
             Clause.G2_NOT_TOO_OFTEN.note(
                     referee,
-                    Wording.of(claim) + " in at most " + count(limit),
+                    Wording.of(claim) + " in at most " + limitText(limit),
                     "in " + (entry.sends + 1) + " messages; the last is " + Wording.of(send));
         } else if (held) {
-            entry.everChosen = true;
-            entry.passedOver.ifPresent(tick -> blame(tick, claim));
+            entry.sentByChoice = true;
+            entry.passedOver.ifPresent(tick -> reportShortTick(tick, claim));
             entry.passedOver = Optional.empty();
         }
     }
 
-    private void blame(ShortTick tick, MemberUpdate queued) {
+    private void reportShortTick(ShortTick tick, MemberUpdate queued) {
         String when = " the tick at " + ViewText.time(tick.call().now()) + ", since " + Wording.of(queued)
                 + " was still queued";
         List<Send> sent = tick.call().actions().sends();
@@ -150,13 +150,12 @@ final class NewsQueue {
             return Clause.G2_RETIRED_STAYS_RETIRED.since(
                     "it was sent often enough, and T6 and T7 ask for no copy in this kind of message");
         }
-        return heardInVain.contains(claim.id())
+        return lostAfterRetiring.contains(claim.id())
                 ? Clause.M3_LOSER_IS_NOT_PASSED_ON.since("it was sent often enough, and no claim has won since then")
                 : Clause.G2_RETIRED_STAYS_RETIRED.since("it was sent often enough, and has left the queue");
     }
 
-    /** {@code 6 messages (3 x L(n), with n = 2)}. */
-    private String count(int limit) {
+    private String limitText(int limit) {
         return limit + " messages (" + Active.SENDS_PER_SIZE_FACTOR + " x L(n), with n = " + view.clusterSize() + ")";
     }
 
@@ -165,14 +164,14 @@ final class NewsQueue {
         if (entry != null && entry.claim.equals(claim)) {
             entry.sends += sends;
             entry.sendsWithSyncs++;
-            mayRetire(entry);
+            updateRetirement(entry);
         }
     }
 
-    private void mayRetire(Entry entry) {
+    private void updateRetirement(Entry entry) {
         int limit = limit(view.clusterSize());
         entry.mayBeRetired |= entry.sendsWithSyncs >= limit;
-        entry.spentWithOlderSends |= entry.olderSends + entry.sendsWithSyncs >= limit;
+        entry.retirableWithOlder |= entry.olderSends + entry.sendsWithSyncs >= limit;
     }
 
     /** The updates that cannot have been retired yet. */
@@ -184,26 +183,26 @@ final class NewsQueue {
     }
 
     /**
-     * A tick has stopped early, although those updates cannot be retired yet. If one of them is sent later, the tick has
-     * broken G3, or G2 if its Ping was all that was due. If not, the queue has lost it (G2).
+     * Records that a tick sent too little while these updates were queued. If one is sent later, the tick has broken G3
+     * (or G2, if only its Ping was due). If none is, the queue has lost them (G2).
      */
     void passedOver(List<MemberUpdate> stillQueued, int due, Call call) {
         stillQueued.forEach(claim -> entries.get(claim.id()).passedOver = Optional.of(new ShortTick(due, call)));
     }
 
-    /** G2: a tick had room, and sent no update at all. So each update has had its turn, and must have reached its count. */
+    /** G2: a tick had room and sent no update, so each queued update must have reached its count. */
     void judgeEmpty(List<MemberUpdate> stillQueued, int deaths) {
         for (MemberUpdate claim : stillQueued) {
             Entry entry = entries.get(claim.id());
             entry.mayBeRetired = true;
-            boolean neverQueued = !entry.everChosen
-                    && !entry.spentWithOlderSends
+            boolean neverQueued = !entry.sentByChoice
+                    && !entry.retirableWithOlder
                     && entry.fullCallsBefore == fullCalls
                     && !view.isSelf(claim.id());
             (neverQueued ? Clause.M4_WINNER_IS_QUEUED : Clause.G2_OFTEN_ENOUGH)
                     .note(
                             referee,
-                            Wording.of(claim) + " in " + count(limit(view.clusterSize())),
+                            Wording.of(claim) + " in " + limitText(limit(view.clusterSize())),
                             "in " + entry.sends + " of them, and then a tick that sends no update"
                                     + circumstances(entry));
         }

@@ -69,7 +69,7 @@ final class PingJudge {
     }
 
     /** @param relayed whether the call handles a message */
-    void judgeNumbers(Call call, boolean relayed) {
+    void judgeSeqs(Call call, boolean relayed) {
         for (Ping ping : call.actions().messages(Ping.class)) {
             if (lastSeq.isPresent() && ping.seq() <= lastSeq.getAsLong()) {
                 String expected = "a Ping with a seq above " + lastSeq.getAsLong() + ", the seq of the "

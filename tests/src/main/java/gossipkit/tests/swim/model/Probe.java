@@ -52,7 +52,6 @@ final class Probe {
                 .toList();
     }
 
-    /** {@code Ping 3 (sent at 1000 ms)}. */
     @Override
     public String toString() {
         return "Ping " + seq + " (sent at " + ViewText.time(start) + ")";

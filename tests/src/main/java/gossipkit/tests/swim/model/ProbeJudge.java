@@ -32,7 +32,7 @@ final class ProbeJudge {
     private final Map<Long, Probe> probes = new LinkedHashMap<>();
 
     /** Targets that were still ALIVE after their probe had failed. A late suspicion is no second mistake. */
-    private final Set<Member> spared = new HashSet<>();
+    private final Set<Member> missedSuspicions = new HashSet<>();
 
     ProbeJudge(GossipConfig config, ModelledView view, ScheduledWakeups wakeups, Referee referee) {
         this.config = config;
@@ -72,8 +72,7 @@ final class ProbeJudge {
         });
     }
 
-    /** The times of the oldest open probe of that member, if there is one. */
-    Optional<String> note(MemberId id) {
+    Optional<String> deadlineText(MemberId id) {
         return probes.values().stream()
                 .filter(probe -> !probe.answered && probe.target.id().equals(id))
                 .findFirst()
@@ -137,7 +136,7 @@ final class ProbeJudge {
             }
             explained = true;
         }
-        return view.get(id).filter(spared::contains).isPresent() ? Optional.empty() : Optional.of(broken);
+        return view.get(id).filter(missedSuspicions::contains).isPresent() ? Optional.empty() : Optional.of(broken);
     }
 
     /** Without a relay, P4 says when the target is suspected, and P5 does not apply. */
@@ -176,23 +175,23 @@ final class ProbeJudge {
                         probe + " went to " + Wording.of(probe.target) + ", which has changed"));
     }
 
-    /** P4: the PingReqs of a timer. */
+    /** P4: judges the PingReqs that a timer has sent. */
     void judgeRequests(List<Send> sent, Call call) {
         if (sent.isEmpty()) {
             return;
         }
         PingReq first = (PingReq) sent.get(0).message();
         String found = Wording.withSenders(sent);
-        Optional<Probe> meant = Optional.ofNullable(probes.get(first.seq()))
+        Optional<Probe> matching = Optional.ofNullable(probes.get(first.seq()))
                 .or(() -> probes.values().stream()
                         .filter(open -> !open.answered && isTimedOut(open, call))
                         .findFirst());
-        if (meant.isEmpty()) {
+        if (matching.isEmpty()) {
             Clause.P4_ONCE_AT_TIMEOUT.note(
                     referee, "no PingReq, since no open probe has reached probeTimeout now", found);
             return;
         }
-        Probe probe = meant.get();
+        Probe probe = matching.get();
         if (probe.answered) {
             Clause.P6_ACK_ENDS_PROBE.note(referee, "no PingReq, since a valid Ack has answered " + probe, found);
         } else if (!isTimedOut(probe, call)) {
@@ -213,7 +212,7 @@ final class ProbeJudge {
         }
     }
 
-    /** P4 and P5: all timers that are due have run. */
+    /** P4 and P5: reports missing PingReqs and suspicions. Call it when all due timers have fired. */
     void judgeOverdue(Call call) {
         for (Probe probe : probes.values()) {
             boolean open = !probe.answered && !probe.mayBeAnswered && probe.isUnchangedIn(view);
@@ -224,16 +223,16 @@ final class ProbeJudge {
                 probe.missedTimeout = !wakeups.anyBetween(timeoutOf(probe), timeoutOf(probe));
                 if (open && !probe.relayCandidatesIn(view).isEmpty()) {
                     probe.owedSeveralRequests = needsSeveralRelays(probe);
-                    blame(probe, Clause.P4_RELAYS_ARE_ASKED, requests.expected(probe), "no PingReq");
+                    reportStalled(probe, Clause.P4_RELAYS_ARE_ASKED, requests.expected(probe), "no PingReq");
                 } else if (alive.isPresent()) {
-                    view.isOverdue(probe.target.id(), MemberState.SUSPECT);
-                    blame(probe, Clause.P4_NO_CANDIDATE, requests.expected(probe), alive);
+                    view.markOverdue(probe.target.id(), MemberState.SUSPECT);
+                    reportStalled(probe, Clause.P4_NO_CANDIDATE, requests.expected(probe), alive);
                 }
             }
             if (alive.isPresent() && probe.tickAfterPeriod) {
-                spared.add(alive.get());
-                view.isOverdue(probe.target.id(), MemberState.SUSPECT);
-                blame(
+                missedSuspicions.add(alive.get());
+                view.markOverdue(probe.target.id(), MemberState.SUSPECT);
+                reportStalled(
                         probe,
                         Clause.P5_SILENCE_MAKES_SUSPECT,
                         probe.target.id() + " SUSPECT, since " + probe
@@ -245,7 +244,7 @@ final class ProbeJudge {
     }
 
     /** Reports a stalled probe. If its timer was on time, the member has probably accepted an invalid Ack. */
-    private void blame(Probe probe, Clause otherwise, String expected, Object found) {
+    private void reportStalled(Probe probe, Clause otherwise, String expected, Object found) {
         probe.invalidAck
                 .filter(ack -> !probe.missedTimeout)
                 .ifPresentOrElse(

@@ -21,7 +21,7 @@ final class ProbeOrder {
 
     private static final class Turns {
         private final int joinedBefore;
-        private int last = NEVER;
+        private int lastPinged = NEVER;
 
         Turns(int joinedBefore) {
             this.joinedBefore = joinedBefore;
@@ -29,19 +29,19 @@ final class ProbeOrder {
 
         /** Whether a pass that began at that turn has to ping this member before it ends. */
         boolean isWaitingSince(int start) {
-            return joinedBefore < start && last < start;
+            return joinedBefore < start && lastPinged < start;
         }
     }
 
     private final Map<MemberId, Turns> members = new TreeMap<>();
-    private final NavigableSet<Integer> starts = new TreeSet<>(Set.of(0));
+    private final NavigableSet<Integer> possibleStarts = new TreeSet<>(Set.of(0));
     private int turn;
 
     /** Whether a claim has won since the first Ping. */
-    private boolean changed;
+    private boolean viewChanged;
 
     void update(MemberId id, boolean active) {
-        changed |= turn > 0;
+        viewChanged |= turn > 0;
         if (active) {
             members.putIfAbsent(id, new Turns(turn));
         } else {
@@ -49,24 +49,24 @@ final class ProbeOrder {
         }
     }
 
-    /** A tick has pinged that member. */
+    /** Drops the pass starts that would make this a second Ping. Reports a bug if none is left and members wait. */
     void pinged(MemberId id, Referee referee) {
         Turns target = members.getOrDefault(id, new Turns(turn));
-        int earliest = starts.first();
+        int earliest = possibleStarts.first();
         boolean waiting = members.values().stream().anyMatch(member -> member.isWaitingSince(earliest));
-        starts.headSet(target.last, true).clear();
-        if (starts.isEmpty() && waiting) {
+        possibleStarts.headSet(target.lastPinged, true).clear();
+        if (possibleStarts.isEmpty() && waiting) {
             List<MemberId> rest = new ArrayList<>(members.keySet());
             rest.removeIf(member -> !members.get(member).isWaitingSince(earliest));
-            (changed ? Clause.P1_PASS_SURVIVES_CHANGES : Clause.P1_ONCE_PER_PASS)
+            (viewChanged ? Clause.P1_PASS_SURVIVES_CHANGES : Clause.P1_ONCE_PER_PASS)
                     .note(
                             referee,
                             "a Ping to a member that has had none in this pass: " + Wording.ofAny(rest),
                             "a second Ping to " + id + " in this pass");
         }
-        if (starts.isEmpty() || !waiting) {
-            starts.add(turn);
+        if (possibleStarts.isEmpty() || !waiting) {
+            possibleStarts.add(turn);
         }
-        target.last = turn++;
+        target.lastPinged = turn++;
     }
 }

@@ -61,26 +61,25 @@ final class RelayJudge {
                 .collect(Collectors.toSet());
     }
 
-    /** That timer fires. Returns the target of the relayed Ping that it belongs to, if it belongs to one. */
+    /** Forgets the timer. Returns the target of the relayed Ping that it belongs to, if any. */
     Set<MemberId> fired(String name) {
         MemberId target = timers.remove(name);
         return target == null ? Set.of() : Set.of(target);
     }
 
     /** Reports the PingReqs that repeat a relayed Ping, and returns the others. */
-    List<Send> withoutOwn(List<Send> requests) {
-        List<Send> own = new ArrayList<>(requests);
-        own.removeIf(send -> !(send.message() instanceof PingReq request
+    List<Send> rejectRelayed(List<Send> requests) {
+        List<Send> repeats = new ArrayList<>(requests);
+        repeats.removeIf(send -> !(send.message() instanceof PingReq request
                 && open.containsKey(request.seq())
                 && open.get(request.seq()).request().target().equals(request.target())));
-        if (!own.isEmpty()) {
+        if (!repeats.isEmpty()) {
             Clause.P7_RELAY_DOES_NOT_PROBE.note(
-                    referee, "no PingReq for a Ping that the member has only relayed", Wording.withSenders(own));
+                    referee, "no PingReq for a Ping that the member has only relayed", Wording.withSenders(repeats));
         }
-        return requests.stream().filter(send -> !own.contains(send)).toList();
+        return requests.stream().filter(send -> !repeats.contains(send)).toList();
     }
 
-    /** A PingReq for another member has come. */
     void judgeRequest(Address from, PingReq request, SentMessages sends, Call call) {
         sends.cameFrom(request.from());
         List<Send> pings = sends.take(Ping.class);

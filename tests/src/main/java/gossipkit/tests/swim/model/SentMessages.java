@@ -41,7 +41,7 @@ final class SentMessages {
     private final Referee referee;
     private final List<Send> all;
     private final List<Send> unexplained;
-    private final Set<Copy> compulsory = new HashSet<>();
+    private final Set<Copy> requiredCopies = new HashSet<>();
     private final Set<MemberId> addressees = new HashSet<>();
     private final List<MemberUpdate> repeated = new ArrayList<>();
     private final boolean ownClaimFirst;
@@ -81,7 +81,6 @@ final class SentMessages {
         return taken;
     }
 
-    /** Whether one of the messages has no room for more updates. */
     boolean isAnyFull() {
         for (Send send : all) {
             if (!isWholeView(send) && send.message().updates().size() >= config.maxPiggyback()) {
@@ -91,7 +90,7 @@ final class SentMessages {
         return false;
     }
 
-    /** Each claim of each message, once. */
+    /** Visits each claim of each message, and skips repeats within a message. */
     void forEachCopy(BiConsumer<Send, MemberUpdate> action) {
         for (Send send : all) {
             List<MemberUpdate> updates = send.message().updates();
@@ -104,11 +103,10 @@ final class SentMessages {
         return repeated;
     }
 
-    boolean isCompulsory(Send send, MemberId about) {
-        return ownClaimFirst && view.isSelf(about) || compulsory.contains(new Copy(send.to(), about));
+    boolean isRequiredCopy(Send send, MemberId about) {
+        return ownClaimFirst && view.isSelf(about) || requiredCopies.contains(new Copy(send.to(), about));
     }
 
-    /** Records the sender of the message that this call handles. */
     void cameFrom(MemberId sender) {
         addressees.add(sender);
     }
@@ -147,7 +145,7 @@ final class SentMessages {
         Optional<MemberUpdate> accusation = view.get(receiver)
                 .filter(member -> member.state() != MemberState.ALIVE && !view.isSelf(receiver))
                 .map(Member::toUpdate);
-        accusation.ifPresent(claim -> compulsory.add(new Copy(send.to(), receiver)));
+        accusation.ifPresent(claim -> requiredCopies.add(new Copy(send.to(), receiver)));
         return accusation;
     }
 

@@ -80,7 +80,7 @@ final class SuspicionTimers {
     private final Referee referee;
     private final Map<MemberId, Begun> begun = new TreeMap<>();
 
-    /** A suspicion whose timer was missing, or did nothing, is not among them: that mistake is reported only once. */
+    /** Omits suspicions whose timer was missing or did nothing, so that such a bug is reported only once. */
     private final Map<MemberId, Suspicion> running = new TreeMap<>();
 
     /** Suspicions that a claim has ended. If the same suspicion comes again, their timers' effect is unspecified. */
@@ -96,7 +96,7 @@ final class SuspicionTimers {
     /** The view has a new claim about another member. */
     void update(MemberUpdate claim, Instant now) {
         Optional.ofNullable(begun.remove(claim.id()))
-                .ifPresent(brief -> outdated.add(new Suspicion(brief, brief.size(), Call.nothing(now))));
+                .ifPresent(shortLived -> outdated.add(new Suspicion(shortLived, shortLived.size(), Call.nothing(now))));
         Optional.ofNullable(running.remove(claim.id())).ifPresent(outdated::add);
         if (claim.state() == MemberState.SUSPECT) {
             begun.put(claim.id(), new Begun(claim, view.clusterSize()));
@@ -104,7 +104,7 @@ final class SuspicionTimers {
     }
 
     /** Notes a claim that lost its merge. If it repeats a running suspicion, buggy code may restart the timer. */
-    void heardInVain(MemberUpdate claim, Instant now) {
+    void recordLosingClaim(MemberUpdate claim, Instant now) {
         Suspicion suspicion = running.get(claim.id());
         if (suspicion != null && suspicion.claim.equals(claim)) {
             suspicion.restartedEnd = now.plus(delay(view.clusterSize()));
@@ -114,7 +114,7 @@ final class SuspicionTimers {
     /**
      * T2: for each suspicion that began in the call, some timer must fire in time.
      *
-     * @param deaths how many members died in the same instant, so that n may count them or not
+     * @param deaths how many members died in this instant; the cluster size n may include them or not
      */
     void judgeTimers(Call call, int deaths) {
         for (Begun one : begun.values()) {
@@ -154,7 +154,7 @@ final class SuspicionTimers {
         return running.containsKey(id) && running.get(id).mayEnd(call);
     }
 
-    /** The member has declared a suspect dead. Reports a late death, and returns why the death is too early, if it is. */
+    /** Judges the death of a suspect: reports it if it is late, and returns the reason if it is too early. */
     Optional<Reason> died(MemberId id, Call call) {
         Suspicion suspicion = running.get(id);
         if (suspicion == null) {
@@ -171,7 +171,7 @@ final class SuspicionTimers {
     }
 
     private Reason whyTooEarly(Suspicion suspicion, Call call) {
-        String end = "its " + note(suspicion.claim.id()).orElseThrow();
+        String end = "its " + deadlineText(suspicion.claim.id()).orElseThrow();
         Optional<MemberUpdate> older = outdatedNow(suspicion.claim.id(), call);
         Duration lasted = Duration.between(suspicion.start.now(), call.now());
         if (!suspicion.hasOwnTimer
@@ -196,7 +196,7 @@ final class SuspicionTimers {
         }
     }
 
-    /** The suspicion of that member that is over, but whose timer fires now. */
+    /** A suspicion of the member that a claim has ended, but whose timer is due now. */
     Optional<MemberUpdate> outdatedNow(MemberId id, Call call) {
         return outdated.stream()
                 .filter(old -> old.claim.id().equals(id)
@@ -206,8 +206,7 @@ final class SuspicionTimers {
                 .findFirst();
     }
 
-    /** When the suspicion of that member ends, if one runs. */
-    Optional<String> note(MemberId id) {
+    Optional<String> deadlineText(MemberId id) {
         return Optional.ofNullable(running.get(id)).map(one -> "suspicion ends at " + ViewText.time(one.earliestEnd));
     }
 
@@ -218,11 +217,11 @@ final class SuspicionTimers {
                 .map(Suspicion::judgedAt);
     }
 
-    /** All timers that are due have run. A suspicion that may have been restarted gets the time to show that. */
+    /** Reports suspects that should be dead by now. If a bug may have restarted a timer, waits for that end too. */
     void judgeOverdue(Instant now) {
         for (Suspicion suspicion : running.values()) {
             if (!now.isBefore(suspicion.judgedAt())) {
-                view.isOverdue(suspicion.claim.id(), MemberState.DEAD);
+                view.markOverdue(suspicion.claim.id(), MemberState.DEAD);
                 reportOverdue(suspicion, Wording.of(suspicion.claim));
             }
         }

@@ -15,15 +15,15 @@ final class TimeoutJudge {
 
     private static final Reason STALE = Clause.T5.since("the member does not wait for a timer of this name");
     private final ModelledView view;
-    private final ClaimMerger beliefs;
+    private final ClaimMerger merger;
     private final TimeoutBlame blame;
     private final SuspicionTimers suspicions;
     private final Referee referee;
 
     TimeoutJudge(
-            ModelledView view, ClaimMerger beliefs, TimeoutBlame blame, SuspicionTimers suspicions, Referee referee) {
+            ModelledView view, ClaimMerger merger, TimeoutBlame blame, SuspicionTimers suspicions, Referee referee) {
         this.view = view;
-        this.beliefs = beliefs;
+        this.merger = merger;
         this.blame = blame;
         this.suspicions = suspicions;
         this.referee = referee;
@@ -39,7 +39,7 @@ final class TimeoutJudge {
     List<MemberUpdate> follow(Call call, boolean staleTimer, Set<MemberId> relayed) {
         List<Difference> differences = Difference.between(view, call.view());
         List<Difference> steps = new ArrayList<>(differences);
-        steps.removeIf(difference -> !isOwnStep(difference));
+        steps.removeIf(difference -> !isSuspicionOrDeath(difference));
         // Deaths first, so that each suspicion sees the same n.
         steps.sort(Comparator.comparing(step -> !step.isFound(MemberState.DEAD)));
         List<MemberUpdate> replaced = new ArrayList<>();
@@ -51,7 +51,7 @@ final class TimeoutJudge {
         }
         for (Difference wrong : differences) {
             // A wrong change may stand in place of a step that is due. Then that step is what the report expects.
-            if (!staleTimer && !isOwnStep(wrong) && !wrong.isInContentOnly()) {
+            if (!staleTimer && !isSuspicionOrDeath(wrong) && !wrong.isInContentOnly()) {
                 blame.dueState(wrong, call).ifPresent(state -> replaced.add(adopt(wrong, state, call)));
             }
         }
@@ -67,11 +67,11 @@ final class TimeoutJudge {
     /** Moves a member of the model to that state, and returns the claim that this replaces. */
     private MemberUpdate adopt(Difference difference, MemberState state, Call call) {
         MemberUpdate old = difference.expected().orElseThrow().toUpdate();
-        beliefs.adopt(new MemberUpdate(old.id(), state, old.incarnation(), old.address(), old.metadata()), call.now());
+        merger.adopt(new MemberUpdate(old.id(), state, old.incarnation(), old.address(), old.metadata()), call.now());
         return old;
     }
 
-    private boolean isOwnStep(Difference difference) {
+    private boolean isSuspicionOrDeath(Difference difference) {
         return !view.isSelf(difference.id())
                 && (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)
                         || difference.isStep(MemberState.SUSPECT, MemberState.DEAD));

@@ -18,11 +18,11 @@ record ViewTable(GossipConfig config, ModelledView view, ProbeJudge probes, Susp
 
     Holdings beside(List<Member> found) {
         Map<String, String> notes = new HashMap<>();
-        List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
+        List<Member> expected = view.all().stream().map(view::expectedInReport).toList();
         for (Member member : expected) {
             String note = Stream.of(
-                            probes.note(member.id()),
-                            suspicions.note(member.id()).filter(end -> member.state() == MemberState.SUSPECT),
+                            probes.deadlineText(member.id()),
+                            suspicions.deadlineText(member.id()).filter(end -> member.state() == MemberState.SUSPECT),
                             retention(member))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining("; "));

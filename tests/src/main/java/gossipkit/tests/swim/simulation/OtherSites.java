@@ -66,12 +66,12 @@ final class OtherSites {
                 .toList();
         List<PoolChange> changes = new ArrayList<>();
         for (Site site : others) {
-            SiteSummary.latest(site, metadata.stream()).ifPresent(summary -> believe(site, summary, changes));
+            SiteSummary.latest(site, metadata.stream()).ifPresent(summary -> applySummary(site, summary, changes));
         }
         return changes;
     }
 
-    private void believe(Site site, SiteSummary summary, List<PoolChange> changes) {
+    private void applySummary(Site site, SiteSummary summary, List<PoolChange> changes) {
         if (summary.members().equals(lastRead.put(site, summary.members()))) {
             return;
         }

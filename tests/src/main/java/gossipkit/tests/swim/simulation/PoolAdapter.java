@@ -16,11 +16,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/**
- * How a host makes and calls the processes of a {@link PoolSimulation}.
- *
- * @param config the settings of the fast pools
- */
+/** Creates and calls the processes of a {@link PoolSimulation}. {@code config} applies to the pool of each site. */
 record PoolAdapter(Sites sites, GossipConfig config, Maker maker) implements ProtocolAdapter<PoolMember> {
 
     private static final String TICK = "tick";

@@ -12,7 +12,6 @@ import java.util.Optional;
  */
 public record PoolChange(MembershipChange change, boolean fromSummary) {
 
-    /** The change that the event reports, if any. */
     public static Optional<PoolChange> of(TraceEvent event) {
         return event instanceof TraceEvent.Told told && told.action() instanceof PoolChange change
                 ? Optional.of(change)

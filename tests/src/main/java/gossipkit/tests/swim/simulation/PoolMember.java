@@ -24,7 +24,6 @@ public final class PoolMember {
     private static final String FAST = "fast ";
     private static final String SLOW = "slow ";
 
-    /** A message of the slow pool. */
     record SlowMessage(GossipMessage content) implements Envelope {}
 
     private record SlowSend(Address to, SlowMessage message) implements Outgoing {}
@@ -91,9 +90,9 @@ public final class PoolMember {
     private List<Object> afterFast(List<GossipAction> actions, boolean newMetadata) {
         List<Object> all = new ArrayList<>();
         boolean readAgain = newMetadata;
-        for (GossipAction action : present(actions)) {
+        for (GossipAction action : requireActions(actions)) {
             readAgain |= action instanceof MembershipChange change && otherSites.note(change);
-            all.add(action instanceof ScheduleTimer timer ? renamed(FAST, timer) : action);
+            all.add(action instanceof ScheduleTimer timer ? withPoolPrefix(FAST, timer) : action);
         }
         if (readAgain) {
             all.addAll(otherSites.read());
@@ -104,7 +103,7 @@ public final class PoolMember {
     /** What the host has to do after the member of the slow pool returned these actions. */
     List<Object> afterSlow(List<GossipAction> actions) {
         List<Object> all = new ArrayList<>();
-        present(actions).forEach(action -> all.add(ofSlowPool(action)));
+        requireActions(actions).forEach(action -> all.add(ofSlowPool(action)));
         bridge.orElseThrow().relay(otherSites.sites(), relayed -> all.addAll(afterFast(relayed, true)));
         return all;
     }
@@ -114,16 +113,16 @@ public final class PoolMember {
             return new SlowSend(send.to(), new SlowMessage(send.message()));
         }
         if (action instanceof ScheduleTimer timer) {
-            return renamed(SLOW, timer);
+            return withPoolPrefix(SLOW, timer);
         }
         return action instanceof MembershipChange change ? new PoolChange(change, false) : action;
     }
 
-    private static ScheduleTimer renamed(String pool, ScheduleTimer timer) {
+    private static ScheduleTimer withPoolPrefix(String pool, ScheduleTimer timer) {
         return new ScheduleTimer(pool + timer.name(), timer.delay());
     }
 
-    private static List<GossipAction> present(List<GossipAction> actions) {
+    private static List<GossipAction> requireActions(List<GossipAction> actions) {
         return Objects.requireNonNull(actions, "the member returned null instead of a list of actions");
     }
 }

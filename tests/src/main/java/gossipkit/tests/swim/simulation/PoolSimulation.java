@@ -53,7 +53,6 @@ public final class PoolSimulation implements SimulatedLab<PoolMember> {
                 .toList();
     }
 
-    /** The settings of the slow pool: those of the fast pools, with its own fanout and times. */
     static GossipConfig slowConfig(GossipConfig fast) {
         return SwimSimulation.withRound(fast, SLOW_ROUND).withFanout(SLOW_FANOUT);
     }

@@ -39,12 +39,8 @@ final class SiteBridge {
         return slow;
     }
 
-    /**
-     * Publishes the home site's summary as metadata in the slow pool, if it has changed.
-     *
-     * @param carryOut gets the actions of that pool
-     */
-    void summarise(Consumer<List<GossipAction>> carryOut) {
+    /** Publishes the home site's summary as metadata in the slow pool, if it has changed. */
+    void summarise(Consumer<List<GossipAction>> onActions) {
         Map<MemberId, MemberState> view = new HashMap<>();
         fast.allMembers().forEach(member -> view.put(member.id(), member.state()));
         for (int node : home.members()) {
@@ -57,22 +53,18 @@ final class SiteBridge {
             }
         }
         SiteSummary summary = SiteSummary.of(homeStates, clock.millis());
-        if (isNew(home, summary)) {
-            carryOut.accept(slow.updateMetadata(home.name(), summary.text()));
+        if (recordIfChanged(home, summary)) {
+            onActions.accept(slow.updateMetadata(home.name(), summary.text()));
         }
     }
 
-    /**
-     * Publishes the other sites' summaries as metadata in the fast pool, if they have changed.
-     *
-     * @param carryOut gets the actions of that pool
-     */
-    void relay(List<Site> others, Consumer<List<GossipAction>> carryOut) {
+    /** Publishes the other sites' summaries as metadata in the fast pool, if they have changed. */
+    void relay(List<Site> others, Consumer<List<GossipAction>> onActions) {
         List<Member> view = List.copyOf(slow.allMembers());
         for (Site site : others) {
             Optional<SiteSummary> summary = summaryOf(site, view);
-            if (summary.isPresent() && isNew(site, summary.get())) {
-                carryOut.accept(fast.updateMetadata(site.name(), summary.get().text()));
+            if (summary.isPresent() && recordIfChanged(site, summary.get())) {
+                onActions.accept(fast.updateMetadata(site.name(), summary.get().text()));
             }
         }
     }
@@ -82,15 +74,15 @@ final class SiteBridge {
                 PoolSimulation.bridgesOf(site).stream().map(PoolMember::idOf).toList();
         List<Member> known =
                 view.stream().filter(member -> ids.contains(member.id())).toList();
-        List<Member> present = known.stream()
+        List<Member> running = known.stream()
                 .filter(member -> !PoolMember.isGone(member.state()))
                 .toList();
-        return present.isEmpty() && !known.isEmpty()
+        return running.isEmpty() && !known.isEmpty()
                 ? Optional.of(SiteSummary.unreachable(site))
-                : SiteSummary.latest(site, present.stream().map(Member::metadata));
+                : SiteSummary.latest(site, running.stream().map(Member::metadata));
     }
 
-    private boolean isNew(Site site, SiteSummary summary) {
+    private boolean recordIfChanged(Site site, SiteSummary summary) {
         return !summary.members().equals(published.put(site, summary.members()));
     }
 }

@@ -23,10 +23,9 @@ import java.util.stream.Stream;
  */
 record SiteSummary(String members, long atMillis) {
 
-    private static final Pattern WHOLE = Pattern.compile("(.*) at ([0-9]{1,18}) ms");
+    private static final Pattern SUMMARY = Pattern.compile("(.*) at ([0-9]{1,18}) ms");
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))? (ALIVE|DEAD|LEFT)");
 
-    /** @param states by the numbers of the members */
     static SiteSummary of(SortedMap<Integer, MemberState> states, long atMillis) {
         List<String> ranges = new ArrayList<>();
         states.forEach((first, state) -> {
@@ -52,7 +51,7 @@ record SiteSummary(String members, long atMillis) {
 
     /** The latest summary of a site in the metadata of some bridges. Text that a buggy member garbled is skipped. */
     static Optional<SiteSummary> latest(Site site, Stream<Map<String, String>> metadata) {
-        return metadata.map(pairs -> WHOLE.matcher(pairs.getOrDefault(site.name(), "")))
+        return metadata.map(pairs -> SUMMARY.matcher(pairs.getOrDefault(site.name(), "")))
                 .filter(Matcher::matches)
                 .map(parts -> new SiteSummary(parts.group(1), Long.parseLong(parts.group(2))))
                 .max(Comparator.comparingLong(SiteSummary::atMillis));
@@ -72,7 +71,6 @@ record SiteSummary(String members, long atMillis) {
         return states;
     }
 
-    /** The summary as a metadata value. */
     String text() {
         return members + " at " + atMillis + " ms";
     }

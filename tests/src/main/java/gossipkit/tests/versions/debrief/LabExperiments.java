@@ -23,18 +23,18 @@ public final class LabExperiments implements Experiments {
     }
 
     private static List<String> blindWrites() {
-        Register blind = replica("a");
+        Register neverRead = replica("a");
         Register shared = replica("a");
         Context[] lastRead = {Context.empty(), Context.empty()};
         for (int write = 0; write < WRITES; write++) {
             Bytes value = Bytes.utf8("plan " + write);
-            blind.write(Context.empty(), value);
+            neverRead.write(Context.empty(), value);
             shared.write(lastRead[write % 2], value);
             lastRead[write % 2] = shared.read().context();
         }
         return List.of(
                 "values after " + WRITES + " writes:",
-                "one client that never reads: " + values(blind).size(),
+                "one client that never reads: " + values(neverRead).size(),
                 "two clients that take turns, and read after each own write: "
                         + values(shared).size());
     }

@@ -25,19 +25,19 @@ record RegisterChecker(Referee referee, String replica, Register register, Regis
     /**
      * Checks the result of {@code read}.
      *
-     * @param last the task of the register's last call, which decides the broken rule; null if it was read since
-     * @param reborn whether the register has events from before a restart
+     * @param lastTask the task of the register's last call, which decides the broken rule; null if it was read since
+     * @param restarted whether the register has events from before a restart
      */
-    void read(Integer last, boolean reborn) {
+    void read(Integer lastTask, boolean restarted) {
         Read read = register.read();
         Map<String, Long> known = right.context().vector();
         Map<String, Long> found = read.context().vector();
         String what = "events that " + replica + " knows";
-        boolean ownAreLost = !Objects.equals(known.get(replica), found.get(replica));
-        int ownTask = ownAreLost && reborn ? RESTART : Objects.requireNonNullElse(last, CONFLICT);
-        if (last == null) {
+        boolean ownCountDiffers = !Objects.equals(known.get(replica), found.get(replica));
+        int ownTask = ownCountDiffers && restarted ? RESTART : Objects.requireNonNullElse(lastTask, CONFLICT);
+        if (lastTask == null) {
             referee.stopUnlessEqual(CONFLICT, "V2.read", what, known, found);
-        } else if (last == MERGE) {
+        } else if (lastTask == MERGE) {
             referee.stopUnlessEqual(ownTask, "M1", what, known, found);
         } else {
             long number = right.context().upTo(replica);
@@ -51,14 +51,14 @@ record RegisterChecker(Referee referee, String replica, Register register, Regis
         }
         List<Bytes> values = right.values().values().stream().sorted().toList();
         if (!values.equals(read.values())) {
-            String clause = last == null ? "V2.read" : call(last).clause(values, read.values());
+            String clause = lastTask == null ? "V2.read" : clausesOf(lastTask).clause(values, read.values());
             referee.stop(
-                    last == null ? CONFLICT : last,
+                    lastTask == null ? CONFLICT : lastTask,
                     Contrast.broken(clause, "values in " + replica, values, read.values()));
         }
     }
 
-    private static After call(int task) {
+    private static After clausesOf(int task) {
         return task == MERGE ? After.MERGE : task == CONFLICT ? After.WRITE : After.DELETE;
     }
 

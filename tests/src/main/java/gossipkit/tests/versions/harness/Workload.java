@@ -21,10 +21,8 @@ public final class Workload {
 
     private static final int RACES = 5;
 
-    /** Four runs for each kind of race. */
     private static final int RANDOM_RUNS = 4 * RACES;
 
-    /** The random runs, and four fixed ones. */
     public static final int RUNS = RANDOM_RUNS + 4;
 
     /** Replica b needs a newer state, and then a concurrent one. */
@@ -96,10 +94,10 @@ public final class Workload {
 
     /** The same workloads for all guarantees of a grade. */
     public static Arbitrary<List<Step>> any() {
-        return Scripts.of("versions workload", Workload::write);
+        return Scripts.of("versions workload", Workload::generate);
     }
 
-    private static List<Step> write(Draw draw) {
+    private static List<Step> generate(Draw draw) {
         return switch (draw.number() - RANDOM_RUNS) {
             case 0 -> equalValues("Ann", "a");
             case 1 -> equalValues("Carl", "b");

@@ -37,7 +37,7 @@ public final class WorkloadRun {
     private final List<Runnable> lateMerges = new ArrayList<>();
     private final Set<Write> perhapsReplaced = new HashSet<>();
     private int writes;
-    private boolean compares;
+    private boolean mergesOnlyNews;
 
     private WorkloadRun(Fault judged) {
         this.judged = judged;
@@ -112,13 +112,13 @@ public final class WorkloadRun {
                 node.register = Subject.make(Register.class, node.id);
                 restore.run();
             }
-            default -> compares = true;
+            default -> mergesOnlyNews = true;
         }
     }
 
     private Client read(Node node) {
         Client client = new Client();
-        client.seen = inspect(node).context();
+        client.seen = checkReplica(node).context();
         node.received.stream()
                 .filter(write -> node.held.contains(write.value()))
                 .forEach(client.surelySeen::add);
@@ -126,6 +126,7 @@ public final class WorkloadRun {
         return client;
     }
 
+    /** Records a write or delete. Its answer covers the new event only if the client saw all earlier ones there. */
     private void afterEvent(Client client, Node node, Context answer, Set<Write> written) {
         perhapsReplaced.addAll(client.surelySeen);
         perhapsReplaced.addAll(client.written);
@@ -139,7 +140,7 @@ public final class WorkloadRun {
             client.upTo.put(node, node.events);
             client.surelySeen.addAll(written);
         }
-        inspect(node);
+        checkReplica(node);
     }
 
     /** Takes the sender's state now, and returns the action that delivers it. */
@@ -148,12 +149,12 @@ public final class WorkloadRun {
         Set<Write> received = Set.copyOf(from.received);
         Set<Write> replaced = Set.copyOf(from.replaced);
         return () -> {
-            if (!compares || isNews(state, to.register)) {
+            if (!mergesOnlyNews || isNews(state, to.register)) {
                 to.register.merge(state);
             }
             to.received.addAll(received);
             to.replaced.addAll(replaced);
-            inspect(to);
+            checkReplica(to);
         };
     }
 
@@ -172,23 +173,23 @@ public final class WorkloadRun {
                 .filter(node -> !node.held.equals(first.held))
                 .map(node -> node.id + " holds " + node.heldText())
                 .toList();
-        note(
+        recordOrThrow(
                 Fault.DIVERGED,
                 first,
                 different,
                 "holds " + first.heldText() + " at the end, but %s. Replicas that differ");
     }
 
-    private Read inspect(Node node) {
+    private Read checkReplica(Node node) {
         Read read = node.register.read();
         node.held = read.values();
         Set<Bytes> lost = values(node.received, perhapsReplaced);
         lost.removeAll(node.held);
-        note(Fault.LOST, node, lost, "lacks %s, which no client has replaced or deleted. Lost values");
+        recordOrThrow(Fault.LOST, node, lost, "lacks %s, which no client has replaced or deleted. Lost values");
         Set<Bytes> stale = values(node.replaced, Set.of());
         stale.removeAll(values(node.received, node.replaced));
         stale.retainAll(node.held);
-        note(Fault.STALE, node, stale, "holds %s, which a client has replaced or deleted. Such values");
+        recordOrThrow(Fault.STALE, node, stale, "holds %s, which a client has replaced or deleted. Such values");
         return read;
     }
 
@@ -199,10 +200,10 @@ public final class WorkloadRun {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private void note(Fault fault, Node node, Collection<?> found, String format) {
+    private void recordOrThrow(Fault fault, Node node, Collection<?> found, String format) {
         if (!found.isEmpty() && faults.add(fault) && fault == judged) {
             String setting =
-                    compares ? "this run merges only states that compare calls AFTER or CONCURRENT. Then " : "";
+                    mergesOnlyNews ? "this run merges only states that compare calls AFTER or CONCURRENT. Then " : "";
             Object first = found.iterator().next();
             String what = setting + "replica " + node.id + " "
                     + format.formatted(Bytes.of().equals(first) ? "the empty value" : first);

@@ -34,24 +34,25 @@ public record CrashDrill(String id, String title, Scenario scenario) {
      * The crashes in the largest site: a plain member, one bridge, and both bridges, as far as it has them. In a flat
      * cluster, the same members crash.
      */
-    static List<CrashDrill> all(SimulatedLab<?> lab, List<Said> said, Sites sites) {
+    static List<CrashDrill> all(SimulatedLab<?> lab, List<Said> options, Sites sites) {
         Site site = Collections.max(sites.all(), Comparator.comparingInt(Site::size));
         List<Integer> bridges = PoolSimulation.bridgesOf(site);
         List<CrashDrill> all = new ArrayList<>();
         if (site.size() > bridges.size()) {
-            all.add(of("member", "a member of " + site.name() + " crashes", List.of(site.last()), lab, said));
+            all.add(of("member", "a member of " + site.name() + " crashes", List.of(site.last()), lab, options));
         }
-        all.add(of("bridge", "a bridge of " + site.name() + " crashes", bridges.subList(0, 1), lab, said));
+        all.add(of("bridge", "a bridge of " + site.name() + " crashes", bridges.subList(0, 1), lab, options));
         if (bridges.size() > 1) {
-            all.add(of("bridges", "both bridges of " + site.name() + " crash", bridges, lab, said));
+            all.add(of("bridges", "both bridges of " + site.name() + " crash", bridges, lab, options));
         }
         return all;
     }
 
-    private static CrashDrill of(String id, String what, List<Integer> nodes, SimulatedLab<?> lab, List<Said> said) {
+    private static CrashDrill of(String id, String what, List<Integer> nodes, SimulatedLab<?> lab, List<Said> options) {
         List<String> names = nodes.stream().map(Nodes::name).toList();
-        List<Said> all = new ArrayList<>(said);
-        all.removeIf(one -> one.key().isRepeatable());
+        List<Said> all = new ArrayList<>(options);
+        // This removes the user's faults, since their keys are repeatable.
+        all.removeIf(setting -> setting.key().isRepeatable());
         all.add(new Said(ScenarioKey.FOR, LENGTH.toSeconds() + "s", what));
         all.add(new Said(ScenarioKey.CRASH, String.join(",", names) + "@" + CRASH_AT.toSeconds() + "s", what));
         return new CrashDrill(id, "if " + what + " (" + Names.of(names) + ")", Scenario.of(lab, all));

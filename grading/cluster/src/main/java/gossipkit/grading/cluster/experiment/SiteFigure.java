@@ -14,6 +14,7 @@ import java.util.stream.DoubleStream;
  * @param id a machine-readable name, such as {@code bytes}
  * @param heading the title of its {@link CrashDrill}; empty if it is a figure of the scenario itself
  * @param title the label in the printed table
+ * @param spelling the number format
  */
 public record SiteFigure(
         String id, String heading, String title, @JsonIgnore Spelling spelling, Distribution measured) {
@@ -29,7 +30,7 @@ public record SiteFigure(
             new Source("false.deaths", "false deaths", "false.deaths"),
             new Source("crash.known", "seconds until other sites know of a crash", CRASH_KNOWN),
             BELIEVED_DEAD);
-    private static final List<Source> OF_DRILL =
+    private static final List<Source> OF_EXTRA_CRASH =
             List.of(new Source("crash.known", "seconds until other sites know", CRASH_KNOWN), BELIEVED_DEAD);
 
     /** @param statistic the id that the figure has among the {@link Statistics} of a single run */
@@ -41,7 +42,7 @@ public record SiteFigure(
     }
 
     static List<SiteFigure> of(CrashDrill drill, List<ClusterRun> runs) {
-        return collect(OF_DRILL, drill.id() + ".", drill.title(), runs);
+        return collect(OF_EXTRA_CRASH, drill.id() + ".", drill.title(), runs);
     }
 
     /** Leaves out the figures that no run has. */
@@ -52,11 +53,11 @@ public record SiteFigure(
         List<SiteFigure> all = new ArrayList<>();
         for (Source source : sources) {
             if (measured.stream().anyMatch(run -> run.containsKey(source.statistic()))) {
-                Spelling spelling = source.statistic().equals(CRASH_KNOWN) ? Spelling.TENTHS : Spelling.WHOLE;
+                Spelling format = source.statistic().equals(CRASH_KNOWN) ? Spelling.TENTHS : Spelling.WHOLE;
                 DoubleStream values = measured.stream()
                         .mapToDouble(run -> run.getOrDefault(source.statistic(), Double.POSITIVE_INFINITY));
                 all.add(new SiteFigure(
-                        idPrefix + source.id(), heading, source.title(), spelling, Distribution.of(values)));
+                        idPrefix + source.id(), heading, source.title(), format, Distribution.of(values)));
             }
         }
         return all;

@@ -69,7 +69,7 @@ public record Envelope(String label, Optional<Encryption> encryption) {
     }
 
     byte[] openDatagram(byte... datagram) throws IOException {
-        byte[] message = afterLabel(new ByteArrayInputStream(datagram)).readAllBytes();
+        byte[] message = requireLabel(new ByteArrayInputStream(datagram)).readAllBytes();
         return encryption.isPresent() ? decrypt(message, labelBytes()) : message;
     }
 
@@ -80,7 +80,7 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             throw new ClusterMismatch(ClusterMismatch.Layer.TLS, HandshakeDiagnosis.USES_TLS);
         }
         stream.unread(first);
-        return openReply(afterLabel(stream));
+        return openReply(requireLabel(stream));
     }
 
     /** @param from must be limited in length: the sender says how much to read */
@@ -108,19 +108,19 @@ public record Envelope(String label, Optional<Encryption> encryption) {
         return new ByteArrayInputStream(decrypt(read(stream, length), concat(encryptionHeader(length), labelBytes())));
     }
 
-    private InputStream afterLabel(InputStream from) throws IOException {
+    private InputStream requireLabel(InputStream from) throws IOException {
         PushbackInputStream stream = new PushbackInputStream(from);
         int type = readByte(stream);
-        byte[] theirs = {};
+        byte[] sendersLabel = {};
         if (type == Type.LABEL) {
-            theirs = read(stream, readByte(stream));
+            sendersLabel = read(stream, readByte(stream));
         } else {
             stream.unread(type);
         }
-        if (!Arrays.equals(theirs, labelBytes())) {
+        if (!Arrays.equals(sendersLabel, labelBytes())) {
             throw new ClusterMismatch(
                     ClusterMismatch.Layer.LABEL,
-                    "it has " + describe(new String(theirs, StandardCharsets.UTF_8)) + ", but this node has "
+                    "it has " + describe(new String(sendersLabel, StandardCharsets.UTF_8)) + ", but this node has "
                             + describeLabel() + ". If both belong to one cluster, check --label.");
         }
         return stream;

@@ -25,24 +25,24 @@ public record TlsFrame(boolean isPacket, String sender, Bytes datagram) {
     /** The largest datagram, and room for the other fields. */
     public static final int BYTES_MAX = (1 << 16) + 1_024;
 
-    private static final int VERSION = 1;
-    private static final int KIND = 2;
-    private static final int SENDER = 3;
-    private static final int DATAGRAM = 4;
+    private static final int VERSION_FIELD = 1;
+    private static final int KIND_FIELD = 2;
+    private static final int SENDER_FIELD = 3;
+    private static final int DATAGRAM_FIELD = 4;
     private static final int TYPE_BITS = 3;
     private static final int VARINT = 0;
-    private static final int WITH_LENGTH = 2;
+    private static final int LENGTH_DELIMITED = 2;
     private static final int VARINT_BITS = 7;
 
     /** Write these bytes at once: Alertmanager reads one frame from each TLS record. */
     public byte[] bytes() {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
-        writeField(message, VERSION, "v0.1.0".getBytes(StandardCharsets.UTF_8));
+        writeField(message, VERSION_FIELD, "v0.1.0".getBytes(StandardCharsets.UTF_8));
         if (isPacket) {
-            writeVarint(message, KIND << TYPE_BITS | VARINT);
+            writeVarint(message, KIND_FIELD << TYPE_BITS | VARINT);
             writeVarint(message, 1);
-            writeField(message, SENDER, sender.getBytes(StandardCharsets.UTF_8));
-            writeField(message, DATAGRAM, datagram.toArray());
+            writeField(message, SENDER_FIELD, sender.getBytes(StandardCharsets.UTF_8));
+            writeField(message, DATAGRAM_FIELD, datagram.toArray());
         }
         return ByteBuffer.allocate(Integer.BYTES + message.size())
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -52,7 +52,7 @@ public record TlsFrame(boolean isPacket, String sender, Bytes datagram) {
     }
 
     private static void writeField(ByteArrayOutputStream to, int number, byte... value) {
-        writeVarint(to, number << TYPE_BITS | WITH_LENGTH);
+        writeVarint(to, number << TYPE_BITS | LENGTH_DELIMITED);
         writeVarint(to, value.length);
         to.writeBytes(value);
     }
@@ -75,14 +75,16 @@ public record TlsFrame(boolean isPacket, String sender, Bytes datagram) {
         if (header.length == 0) {
             return Optional.empty();
         }
-        int length = whole(header, Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).getInt();
+        int length = requireComplete(header, Integer.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .getInt();
         if (length < 0 || length > BYTES_MAX) {
             throw new Malformed("a frame of " + Integer.toUnsignedString(length) + " bytes");
         }
-        return Optional.of(parse(whole(from.readNBytes(length), length)));
+        return Optional.of(parse(requireComplete(from.readNBytes(length), length)));
     }
 
-    private static ByteBuffer whole(byte[] bytes, int length) throws EOFException {
+    private static ByteBuffer requireComplete(byte[] bytes, int length) throws EOFException {
         if (bytes.length < length) {
             throw new EOFException("cut short");
         }
@@ -97,14 +99,14 @@ public record TlsFrame(boolean isPacket, String sender, Bytes datagram) {
             long tag = readVarint(message);
             long type = tag & (1 << TYPE_BITS) - 1;
             long value = readVarint(message);
-            if (type == WITH_LENGTH && value >= 0 && value <= message.remaining()) {
+            if (type == LENGTH_DELIMITED && value >= 0 && value <= message.remaining()) {
                 byte[] bytes = new byte[(int) value];
                 message.get(bytes);
-                sender = tag >> TYPE_BITS == SENDER ? bytes : sender;
-                datagram = tag >> TYPE_BITS == DATAGRAM ? bytes : datagram;
-            } else if (type != VARINT || tag >> TYPE_BITS == KIND && value != 0 && value != 1) {
+                sender = tag >> TYPE_BITS == SENDER_FIELD ? bytes : sender;
+                datagram = tag >> TYPE_BITS == DATAGRAM_FIELD ? bytes : datagram;
+            } else if (type != VARINT || tag >> TYPE_BITS == KIND_FIELD && value != 0 && value != 1) {
                 throw new Malformed("a frame with an unknown field");
-            } else if (tag >> TYPE_BITS == KIND) {
+            } else if (tag >> TYPE_BITS == KIND_FIELD) {
                 isPacket = value == 1;
             }
         }

@@ -34,14 +34,14 @@ final class SiteBeliefs implements ClusterState.Follower {
         state.follow(this);
     }
 
-    private boolean areApart(int who, int about) {
-        return sites.areApart(who + 1, about + 1);
+    private boolean areApart(int observer, int about) {
+        return sites.areApart(observer + 1, about + 1);
     }
 
     private boolean allOtherSitesAgreeOn(int member) {
         Site home = sites.of(member + 1);
         return IntStream.concat(IntStream.range(0, home.first() - 1), IntStream.range(home.last(), sites.members()))
-                .noneMatch(who -> state.isWrong(who, member));
+                .noneMatch(observer -> state.isWrong(observer, member));
     }
 
     void see(TraceEvent event) {
@@ -62,6 +62,7 @@ final class SiteBeliefs implements ClusterState.Follower {
         }
     }
 
+    /** Ends the time in which the site has had no bridge, a member that links it to other sites. */
     private void endOutage(Site site, long atMillis) {
         Long since = withoutBridgeSince.remove(site);
         if (since != null) {

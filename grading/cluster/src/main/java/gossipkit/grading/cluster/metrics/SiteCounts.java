@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * The traffic between the data centres (sites) of a simulated run. Lost messages count too.
  *
- * @param messages sent from one site to another
- * @param bytes of those messages
  * @param beliefs what the sites believed about each other, if their members run SWIM
  */
 public record SiteCounts(long messages, long bytes, Optional<Beliefs> beliefs) {

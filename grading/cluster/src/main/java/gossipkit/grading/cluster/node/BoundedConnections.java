@@ -32,7 +32,7 @@ final class BoundedConnections {
     }
 
     /**
-     * Closes a connection after that delay, unless it was removed. A read timeout would not stop a peer that sends byte
+     * Closes a connection after the delay, unless it was removed. A read timeout would not stop a peer that sends byte
      * by byte.
      */
     void closeAfter(Socket connection, long millis) {

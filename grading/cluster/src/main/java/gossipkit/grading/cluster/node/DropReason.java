@@ -10,6 +10,7 @@ enum DropReason {
     TLS_MISMATCH,
     /** The connection ended or timed out in the middle of a message. */
     BROKEN_OFF,
+    /** Too much traffic came in at once. {@link #LIMITED_OUT} is the same for outgoing traffic. */
     LIMITED_IN,
     LIMITED_OUT,
     /** The protocol made a claim about another member that could harm the cluster. */

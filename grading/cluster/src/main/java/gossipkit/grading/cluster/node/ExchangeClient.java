@@ -42,7 +42,7 @@ final class ExchangeClient {
             open.add(stream);
             open.closeAfter(stream, 3 * timeout.toMillis());
             connect(stream, to);
-            Packet reply = ask(tls.isPresent() ? secured(stream, to) : stream, to, mine)
+            Packet reply = sendAndReadReply(tls.isPresent() ? startTls(stream, to) : stream, to, mine)
                     .orElse(null);
             if (reply instanceof Exchange theirs) {
                 traffic.receive(theirs);
@@ -66,21 +66,21 @@ final class ExchangeClient {
         }
     }
 
-    private Socket secured(Socket stream, Address to) throws IOException {
+    private Socket startTls(Socket stream, Address to) throws IOException {
         try {
             return tls.orElseThrow().connect(stream, to);
         } catch (SocketTimeoutException e) {
-            throw silence(e);
+            throw timeoutError(e);
         } catch (IOException e) {
             throw new IOException(HandshakeDiagnosis.explain(e).orElse(HandshakeDiagnosis.USES_NO_TLS), e);
         }
     }
 
-    private IOException silence(SocketTimeoutException cause) {
+    private IOException timeoutError(SocketTimeoutException cause) {
         return new IOException("it did not answer within " + timeout.toSeconds() + " s. " + CHECK_PORT, cause);
     }
 
-    private Optional<Packet> ask(Socket stream, Address to, Exchange mine) throws IOException {
+    private Optional<Packet> sendAndReadReply(Socket stream, Address to, Exchange mine) throws IOException {
         try {
             if (tls.isPresent()) {
                 stream.getOutputStream().write(TlsFrame.STREAM.bytes());
@@ -94,7 +94,7 @@ final class ExchangeClient {
             throw new IOException("its answer is not a memberlist message (" + e.getMessage() + "). " + CHECK_PORT, e);
         } catch (SocketTimeoutException e) {
             // Older Alertmanagers leave a connection without TLS open, and say nothing.
-            throw tls.isEmpty() && usesTls(to) ? new IOException(HandshakeDiagnosis.USES_TLS, e) : silence(e);
+            throw tls.isEmpty() && usesTls(to) ? new IOException(HandshakeDiagnosis.USES_TLS, e) : timeoutError(e);
         } catch (IOException e) {
             throw new IOException(whyClosed(to, e), e);
         }

@@ -14,14 +14,15 @@ final class InboundLimit {
     private static final int PEERS_MAX = 1_000;
 
     private final RateLimit total = new RateLimit(PER_SECOND, 2.0 * PER_SECOND, System.nanoTime());
+    /** In access order, so the peer that has been silent longest is first. */
     private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true);
 
     synchronized boolean allows(Address peer, long nowNanos) {
-        RateLimit own = byPeer.computeIfAbsent(
+        RateLimit ofPeer = byPeer.computeIfAbsent(
                 peer, fresh -> new RateLimit(PER_SECOND_OF_PEER, 2.0 * PER_SECOND_OF_PEER, nowNanos));
         if (byPeer.size() > PEERS_MAX) {
             byPeer.remove(byPeer.keySet().iterator().next());
         }
-        return own.allows(nowNanos) && total.allows(nowNanos);
+        return ofPeer.allows(nowNanos) && total.allows(nowNanos);
     }
 }

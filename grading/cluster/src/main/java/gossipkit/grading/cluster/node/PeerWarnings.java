@@ -18,13 +18,13 @@ final class PeerWarnings {
     /** A warning quotes the sender's label, so without a limit a sender could fill the screen. */
     private static final int MISMATCHES_MAX = 10;
 
-    private final Consumer<String> user;
+    private final Consumer<String> warnUser;
     private final Map<Address, String> exchangeFailures = new HashMap<>();
     private final Set<String> mismatches = new HashSet<>();
     private boolean warnedOfSameName;
 
-    PeerWarnings(Consumer<String> user) {
-        this.user = user;
+    PeerWarnings(Consumer<String> warnUser) {
+        this.warnUser = warnUser;
     }
 
     /** Warns again only if the cause has changed, or an exchange has worked in between. */
@@ -32,7 +32,7 @@ final class PeerWarnings {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
         if (!why.equals(exchangeFailures.put(with, why))) {
-            user.accept("no view from " + with + ": " + why);
+            warnUser.accept("no view from " + with + ": " + why);
         }
     }
 
@@ -47,14 +47,15 @@ final class PeerWarnings {
         boolean isTlsProbe = why.getMessage().equals(HandshakeDiagnosis.USES_TLS)
                 && mismatches.stream().anyMatch(earlier -> earlier.startsWith(sender));
         if (!isTlsProbe && mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
-            user.accept(warning);
+            warnUser.accept(warning);
         }
     }
 
+    /** Warns that another member has the name of this node. */
     void namesake(MemberId name, Address other) {
         if (!warnedOfSameName) {
             warnedOfSameName = true;
-            user.accept("the cluster knows another " + name + ", at " + other
+            warnUser.accept("the cluster knows another " + name + ", at " + other
                     + ", and will not believe this one. Was that you, before a crash? Take that address again, or"
                     + " choose another name.");
         }

@@ -63,14 +63,14 @@ final class PlainTransport implements Transport {
     private void acceptStreams(Inbound inbound) {
         while (!streams.isClosed()) {
             try {
-                begin(streams.accept(), inbound);
+                handOverToThread(streams.accept(), inbound);
             } catch (IOException e) {
                 // The port is closed, or the peer went away again.
             }
         }
     }
 
-    private void begin(Socket stream, Inbound inbound) throws IOException {
+    private void handOverToThread(Socket stream, Inbound inbound) throws IOException {
         try {
             streamThreads.execute(() -> inbound.stream(stream));
         } catch (RejectedExecutionException e) {

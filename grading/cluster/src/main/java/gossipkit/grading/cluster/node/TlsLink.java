@@ -16,23 +16,24 @@ import java.util.concurrent.TimeUnit;
 /** A persistent outgoing TLS connection to one member, with its own thread. Undeliverable frames are dropped. */
 final class TlsLink {
 
-    private static final int WAITING_MAX = 64;
+    private static final int QUEUED_FRAMES_MAX = 64;
 
     private final Address to;
     private final MutualTls tls;
     private final Traffic traffic;
     private final BoundedConnections connecting = new BoundedConnections(1);
     private final BoundedConnections connected = new BoundedConnections(1);
+    /** At most one thread, which ends after an idle minute. */
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             0,
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ArrayBlockingQueue<>(QUEUED_FRAMES_MAX),
             work -> new DaemonThread("node-tls-out", work));
 
     /** Used only by the writer thread. */
-    private Socket secure;
+    private Socket tlsSocket;
 
     TlsLink(Address to, MutualTls tls, Traffic traffic) {
         this.to = to;
@@ -54,11 +55,11 @@ final class TlsLink {
     private void write(TlsFrame frame) {
         try {
             if (!isOpen()) {
-                secure = connect();
+                tlsSocket = connect();
             }
-            secure.getOutputStream().write(frame.bytes());
+            tlsSocket.getOutputStream().write(frame.bytes());
         } catch (IOException | IllegalArgumentException e) {
-            secure = null;
+            tlsSocket = null;
             connecting.closeAll();
             connected.closeAll();
             // Each queued frame would wait as long, and be too old when it arrives.
@@ -70,7 +71,7 @@ final class TlsLink {
     /** Nothing comes back on this connection, so only a read shows that a member has closed it, or restarted. */
     private boolean isOpen() {
         try {
-            return secure != null && secure.getInputStream().read() >= 0;
+            return tlsSocket != null && tlsSocket.getInputStream().read() >= 0;
         } catch (SocketTimeoutException nothingHasCome) {
             return true;
         } catch (IOException broken) {

@@ -28,13 +28,13 @@ final class TlsTransport implements Transport {
     /** Anybody can begin a handshake, so handshakes have their own limit and take no room from members. */
     static final int HANDSHAKES_MAX = 64;
 
-    /** The limit holds for each direction separately. */
+    /** Incoming and outgoing connections are counted separately. */
     private static final int CONNECTIONS_MAX = 256;
 
     /** Alertmanager loses a datagram when it finds its connection closed, so this is long. */
     private static final int IDLE_MILLIS = (int) TimeUnit.MINUTES.toMillis(10);
 
-    private final Address own;
+    private final Address ownAddress;
     private final MutualTls tls;
     private final Traffic traffic;
     private final ServerSocket server;
@@ -44,7 +44,7 @@ final class TlsTransport implements Transport {
 
     /** @throws IOException if the port cannot be bound */
     TlsTransport(Address bind, MutualTls tls, Traffic traffic) throws IOException {
-        this.own = bind;
+        this.ownAddress = bind;
         this.tls = tls;
         this.traffic = traffic;
         server = new ServerSocket(
@@ -71,7 +71,7 @@ final class TlsTransport implements Transport {
 
     private void serve(Socket connection, Inbound inbound) {
         try (connection) {
-            Optional<Socket> secure = admit(connection, inbound);
+            Optional<Socket> secure = handshakeOrRefuse(connection, inbound);
             if (secure.isPresent()) {
                 handshakes.remove(connection);
                 members.add(connection);
@@ -87,18 +87,18 @@ final class TlsTransport implements Transport {
         }
     }
 
-    private Optional<Socket> admit(Socket connection, Inbound inbound) throws IOException {
+    private Optional<Socket> handshakeOrRefuse(Socket connection, Inbound inbound) throws IOException {
         try {
             return Optional.of(shakeHands(connection));
         } catch (ClusterMismatch e) {
             inbound.mismatch(connection.getInetAddress(), e);
-            hangUp(connection);
+            drainBeforeClose(connection);
             return Optional.empty();
         }
     }
 
     /** Closing with unread bytes resets the connection, and the other side might never read why it was refused. */
-    private static void hangUp(Socket connection) {
+    private static void drainBeforeClose(Socket connection) {
         try {
             connection.shutdownOutput();
             connection.getInputStream().readNBytes(TlsFrame.BYTES_MAX);
@@ -156,7 +156,7 @@ final class TlsTransport implements Transport {
             throw new IOException("the node has ended");
         }
         links.computeIfAbsent(to, first -> new TlsLink(to, tls, traffic))
-                .send(new TlsFrame(true, own.toString(), Bytes.of(datagram)));
+                .send(new TlsFrame(true, ownAddress.toString(), Bytes.of(datagram)));
         if (links.size() > CONNECTIONS_MAX) {
             links.remove(links.keySet().iterator().next()).close();
         }

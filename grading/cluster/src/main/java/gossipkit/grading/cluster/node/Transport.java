@@ -21,7 +21,6 @@ interface Transport extends Closeable {
         /** Answers the stream, and closes it. This blocks while waiting for the other member. */
         void stream(Socket stream);
 
-        /** Reports a sender that does not belong to this cluster. */
         void mismatch(InetAddress sender, ClusterMismatch why);
     }
 

@@ -30,11 +30,11 @@ public final class UncertifiedClient {
         return joins(member, Optional.of(tls)) || joins(member, Optional.empty());
     }
 
-    private boolean joins(Address member, Optional<MutualTls> way) {
+    private boolean joins(Address member, Optional<MutualTls> clientTls) {
         try {
             Packet.Alive self =
                     new Packet.Alive(NAME, 1, LocalCluster.freeAddress(), Bytes.of(), new Application().versions());
-            new ExchangeClient(envelope, way, new Traffic(), Duration.ofMillis(Transport.PATIENCE_MILLIS))
+            new ExchangeClient(envelope, clientTls, new Traffic(), Duration.ofMillis(Transport.PATIENCE_MILLIS))
                     .exchange(
                             member,
                             new Packet.Exchange(List.of(new Packet.Entry(self, MemberState.ALIVE)), true, Bytes.of()));

@@ -7,30 +7,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The network partitions that are active from a given time on, for the animation of a simulated run.
+ * The network partitions that are active from millisecond {@code at} on, for the animation of a simulated run.
  *
- * @param at when, in milliseconds
  * @param sides for each active partition, the numbers of the members on one side of it
  */
 record ActivePartitions(long at, List<List<Integer>> sides) {
 
     /** @param numbers the number of each member, by name */
     static List<ActivePartitions> all(List<TraceEvent> events, Map<String, Integer> numbers) {
-        List<ActivePartitions> cuts = new ArrayList<>();
+        List<ActivePartitions> changes = new ArrayList<>();
         List<List<Integer>> sides = new ArrayList<>();
         for (TraceEvent event : events) {
             if (event instanceof Noted noted && noted.isPartition()) {
-                sides.add(numbered(noted.side(), numbers));
-                cuts.add(new ActivePartitions(noted.atMillis(), List.copyOf(sides)));
+                sides.add(sortedNumbers(noted.side(), numbers));
+                changes.add(new ActivePartitions(noted.atMillis(), List.copyOf(sides)));
             } else if (event instanceof Noted noted && noted.isHeal()) {
                 sides.clear();
-                cuts.add(new ActivePartitions(noted.atMillis(), List.of()));
+                changes.add(new ActivePartitions(noted.atMillis(), List.of()));
             }
         }
-        return cuts;
+        return changes;
     }
 
-    private static List<Integer> numbered(List<String> members, Map<String, Integer> numbers) {
+    private static List<Integer> sortedNumbers(List<String> members, Map<String, Integer> numbers) {
         return members.stream()
                 .filter(numbers::containsKey)
                 .map(numbers::get)

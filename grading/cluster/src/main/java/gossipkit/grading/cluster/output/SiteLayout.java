@@ -6,15 +6,9 @@ import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.util.List;
 
-/**
- * A data centre (site) of a simulation, in the form that the JSON output and the animation's scripts read.
- *
- * @param members the names of the site's members
- * @param bridges the names of the members that link this site to the others; empty in a flat cluster
- */
+/** A simulated data centre (site), as JSON and the animation show it. Bridges link it to other sites, if it has any. */
 record SiteLayout(String name, List<String> members, List<String> bridges) {
 
-    /** The sites of a scenario; none if it has no sites. */
     static List<SiteLayout> of(Scenario scenario) {
         return scenario.sites().map(Sites::all).orElse(List.of()).stream()
                 .map(site -> new SiteLayout(

@@ -23,9 +23,9 @@ final class SiteStatistics {
         counts.beliefs().ifPresent(beliefs -> {
             all.add(Statistic.of(
                     "sites.false.suspicions", "false suspicions between sites", Unit.TIMES, beliefs.falseSuspicions()));
-            all.addAll(crashes(Detection.lasting(beliefs.detections())));
+            all.addAll(crashDetectionTimes(Detection.lasting(beliefs.detections())));
             if (run.scenario().hasPools()) {
-                all.addAll(bridges(SiteLayout.of(run.scenario()), beliefs));
+                all.addAll(timesWithoutBridge(SiteLayout.of(run.scenario()), beliefs));
             }
             all.add(Statistic.of(
                     "sites.believed_dead",
@@ -36,7 +36,7 @@ final class SiteStatistics {
         return all;
     }
 
-    private static List<Statistic> crashes(List<Detection> crashes) {
+    private static List<Statistic> crashDetectionTimes(List<Detection> crashes) {
         return crashes.isEmpty()
                 ? List.of()
                 : List.of(
@@ -45,8 +45,8 @@ final class SiteStatistics {
                         Statistic.median("sites.known", "known to all in other sites", crashes, Detection::learnedAt));
     }
 
-    /** For each site that lost a bridge (a member that links it to other sites), how long it had no bridge. */
-    private static List<Statistic> bridges(List<SiteLayout> sites, SiteCounts.Beliefs beliefs) {
+    /** Covers each site that lost a bridge, a member that links it to other sites. */
+    private static List<Statistic> timesWithoutBridge(List<SiteLayout> sites, SiteCounts.Beliefs beliefs) {
         Set<String> crashed =
                 beliefs.detections().stream().map(Detection::member).collect(Collectors.toSet());
         List<Statistic> all = new ArrayList<>();

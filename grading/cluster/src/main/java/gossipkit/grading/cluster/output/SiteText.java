@@ -17,24 +17,25 @@ final class SiteText {
         List<SiteLayout> layout = SiteLayout.of(scenario);
         return scenario.sites()
                 .map(sites -> List.of(
-                        members(layout),
-                        network(sites),
-                        scenario.hasPools() ? pools(layout) : "flat: one cluster over all sites"))
+                        membersLine(layout),
+                        networkLine(sites),
+                        scenario.hasPools() ? poolsLine(layout) : "flat: one cluster over all sites"))
                 .orElse(List.of());
     }
 
-    private static String members(List<SiteLayout> sites) {
+    private static String membersLine(List<SiteLayout> sites) {
         return sites.stream()
                 .map(site -> site.name() + " (" + Names.of(site.members()) + ")")
                 .collect(Collectors.joining(", ", "sites: ", ""));
     }
 
-    private static String network(Sites sites) {
+    private static String networkLine(Sites sites) {
         return "between sites: latency " + sites.latencyMin().toMillis() + " to "
                 + sites.latencyMax().toMillis() + " ms, extra loss " + SimulationText.percent(sites.loss());
     }
 
-    private static String pools(List<SiteLayout> sites) {
+    /** A pool is a separate SWIM cluster. A bridge is a member that is also in the pool between the sites. */
+    private static String poolsLine(List<SiteLayout> sites) {
         List<String> bridges =
                 sites.stream().flatMap(site -> site.bridges().stream()).toList();
         return "pools: one in each site, and a slow one (fanout " + PoolSimulation.SLOW_FANOUT + ", a round of "

@@ -18,7 +18,7 @@ final class SiteListParser {
 
     private static final int TEXT_CHARS_MAX = 60;
     private static final Pattern NAME = Pattern.compile("(?!node[0-9])[A-Za-z][A-Za-z0-9_-]{0,19}");
-    private static final Pattern MEMBERS = Pattern.compile("[^/,|]+");
+    private static final Pattern MEMBER_OR_SITE = Pattern.compile("[^/,|]+");
 
     private SiteListParser() {}
 
@@ -37,7 +37,7 @@ final class SiteListParser {
         int first = 1;
         for (String part : parts) {
             String[] nameAndSize = part.split("=", 2);
-            String name = name(nameAndSize[0].strip(), sites);
+            String name = requireNewName(nameAndSize[0].strip(), sites);
             if (nameAndSize.length == 1 && text.contains("=")) {
                 throw new IllegalArgumentException(name + " has no size: give one for every site, or for none");
             }
@@ -53,19 +53,16 @@ final class SiteListParser {
         return sites;
     }
 
-    /**
-     * Replaces each site in a fault with its members: {@code east@5s} becomes {@code node1-node10@5s}.
-     *
-     * @throws IllegalArgumentException if it names a site that is not there
-     */
+    /** Expands {@code east@5s} to {@code node1-node10@5s}. An unknown site is an {@link IllegalArgumentException}. */
     static String expand(String fault, Optional<Sites> sites) {
         if (sites.isEmpty() || !fault.contains("@")) {
             return fault;
         }
         int at = fault.lastIndexOf('@');
-        String who = MEMBERS.matcher(fault.substring(0, at))
+        String targets = MEMBER_OR_SITE
+                .matcher(fault.substring(0, at))
                 .replaceAll(part -> Matcher.quoteReplacement(membersOf(part.group(), sites.get())));
-        return who + fault.substring(at);
+        return targets + fault.substring(at);
     }
 
     private static String membersOf(String word, Sites sites) {
@@ -80,7 +77,7 @@ final class SiteListParser {
                         + sites.all().stream().map(Site::name).collect(Collectors.joining(", "))));
     }
 
-    private static String name(String name, List<Site> earlier) {
+    private static String requireNewName(String name, List<Site> earlier) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("'" + Harmless.line(name, TEXT_CHARS_MAX)
                     + "' cannot be the name of a site: begin with a letter, use up to 20 letters, digits, - and _,"

@@ -15,7 +15,7 @@ public final class SiteScenarioKeys {
             "Put the members into data centres: east=10,west=10. Without sizes, the sites share --nodes evenly. A fault"
                     + " may name a site in place of its members. Name 2 to 12 sites. A name begins with a letter,"
                     + " and has up to 20 letters, digits, - and _.",
-            SiteScenarioKeys::sites);
+            SiteScenarioKeys::applySites);
     public static final Key WAN_LATENCY = Key.of(
             "wan-latency", "MIN..MAX", "How long a message takes between sites (default 80..120ms).", (run, text) -> {
                 Quantities.Range range = Quantities.latency(text);
@@ -31,12 +31,12 @@ public final class SiteScenarioKeys {
             "flat|pools",
             "swim: One cluster over all sites (flat, the default), or a fast pool in each site and a slow pool of"
                     + " bridges between them (pools).",
-            SiteScenarioKeys::topology);
+            SiteScenarioKeys::applyTopology);
 
     /** The value of {@link #TOPOLOGY} for one cluster over all sites. */
     public static final String FLAT = "flat";
 
-    /** The value of {@link #TOPOLOGY} for pools with bridges. */
+    /** The value of {@link #TOPOLOGY} for a cluster (pool) in each site, linked by some members (bridges). */
     public static final String POOLS = "pools";
 
     private static final Duration LATENCY_MIN = Duration.ofMillis(80);
@@ -46,12 +46,12 @@ public final class SiteScenarioKeys {
 
     private SiteScenarioKeys() {}
 
-    private static Scenario sites(Scenario run, String text) {
+    private static Scenario applySites(Scenario run, String text) {
         return run.withSites(
                 new Sites(SiteListParser.parse(text, run.settings().members()), LATENCY_MIN, LATENCY_MAX, 0));
     }
 
-    private static Scenario topology(Scenario run, String text) {
+    private static Scenario applyTopology(Scenario run, String text) {
         Sites sites = sitesOf(run);
         if (text.equals(FLAT)) {
             return run;

@@ -34,7 +34,7 @@ public final class HandshakeDiagnosis {
 
     private HandshakeDiagnosis() {}
 
-    /** The cause of that failure; empty if it is not about a certificate or the version of TLS. */
+    /** The cause of the failure; empty if that is not about a certificate or the version of TLS. */
     public static Optional<String> explain(IOException failure) {
         List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
@@ -53,11 +53,11 @@ public final class HandshakeDiagnosis {
             return Optional.of("it has no certificate, or none from the authority of --tls-ca.");
         }
         return causes.stream().anyMatch(CertificateException.class::isInstance)
-                ? Optional.of("its certificate " + flaw(causes, text))
+                ? Optional.of("its certificate " + certificateDefect(causes, text))
                 : Optional.empty();
     }
 
-    private static String flaw(List<Throwable> causes, String text) {
+    private static String certificateDefect(List<Throwable> causes, String text) {
         if (causes.stream().anyMatch(CertificateExpiredException.class::isInstance)) {
             return "has expired.";
         }

@@ -32,7 +32,7 @@ public final class MutualTls {
     public static final String OPTIONS = "--tls-cert, --tls-key and --tls-ca";
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
-    private static final int IP_ADDRESS = 7;
+    private static final int ALT_NAME_TYPE_IP = 7;
 
     /** The key store never leaves the memory. */
     private static final char[] NO_PASSWORD = {};
@@ -56,20 +56,16 @@ public final class MutualTls {
         sockets = context.getSocketFactory();
     }
 
-    /**
-     * Reads the three PEM files.
-     *
-     * @throws UsageError if a file cannot be used
-     */
+    /** @throws UsageError if one of the three PEM files cannot be used */
     public static MutualTls read(String certificateFile, String keyFile, String authorityFile) {
         PemFile certificate = new PemFile("--tls-cert", certificateFile);
-        PemFile secret = new PemFile("--tls-key", keyFile);
-        List<X509Certificate> chain = ownFirst(certificate.certificates(), secret);
-        PrivateKey key = secret.privateKey(chain.get(0).getPublicKey());
+        PemFile keyPem = new PemFile("--tls-key", keyFile);
+        List<X509Certificate> chain = ownCertificateFirst(certificate.certificates(), keyPem);
+        PrivateKey key = keyPem.privateKey(chain.get(0).getPublicKey());
         List<X509Certificate> authorities = new PemFile("--tls-ca", authorityFile).certificates();
         try {
-            if (!belongTogether(key, chain.get(0))) {
-                throw secret.wrong("the key does not belong to any certificate of --tls-cert");
+            if (!isKeyPair(key, chain.get(0))) {
+                throw keyPem.wrong("the key does not belong to any certificate of --tls-cert");
             }
             KeyStore own = emptyStore();
             own.setKeyEntry("node", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
@@ -82,15 +78,15 @@ public final class MutualTls {
     }
 
     /** Moves the node's own certificate to the front. TLS 1.3 allows any order for the rest (RFC 8446, 4.4.2). */
-    private static List<X509Certificate> ownFirst(List<X509Certificate> certificates, PemFile secret) {
-        return Stream.concat(certificates.stream().filter(one -> hasKeyOf(secret, one)), certificates.stream())
+    private static List<X509Certificate> ownCertificateFirst(List<X509Certificate> certificates, PemFile keyPem) {
+        return Stream.concat(certificates.stream().filter(one -> hasKeyOf(keyPem, one)), certificates.stream())
                 .distinct()
                 .toList();
     }
 
-    private static boolean hasKeyOf(PemFile secret, X509Certificate certificate) {
+    private static boolean hasKeyOf(PemFile keyPem, X509Certificate certificate) {
         try {
-            return belongTogether(secret.privateKey(certificate.getPublicKey()), certificate);
+            return isKeyPair(keyPem.privateKey(certificate.getPublicKey()), certificate);
         } catch (UsageError | GeneralSecurityException otherKindOfKey) {
             // If the key fits no certificate, read() tries the first one again and reports the cause.
             return false;
@@ -104,7 +100,7 @@ public final class MutualTls {
         return store;
     }
 
-    private static boolean belongTogether(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+    private static boolean isKeyPair(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         Signature signature = Signature.getInstance(
                 switch (key.getAlgorithm()) {
                     case "RSA" -> "SHA256withRSA";
@@ -138,13 +134,13 @@ public final class MutualTls {
             return Optional.of("it is valid only from " + own.getNotBefore().toInstant());
         }
         return Optional.of("it does not name IP:" + address.getHostAddress() + " as a subjectAltName")
-                .filter(words -> !names(own, address));
+                .filter(words -> !hasAltName(own, address));
     }
 
-    private static boolean names(X509Certificate certificate, InetAddress address) {
+    private static boolean hasAltName(X509Certificate certificate, InetAddress address) {
         try {
             return Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of()).stream()
-                    .anyMatch(List.of(IP_ADDRESS, address.getHostAddress())::equals);
+                    .anyMatch(List.of(ALT_NAME_TYPE_IP, address.getHostAddress())::equals);
         } catch (CertificateParsingException damaged) {
             return false;
         }

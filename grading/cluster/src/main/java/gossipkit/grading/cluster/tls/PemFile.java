@@ -35,7 +35,7 @@ final class PemFile {
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {2, 1, 0};
 
-    private final String place;
+    private final String optionAndName;
     private final List<MatchResult> blocks;
 
     /** @throws UsageError if it cannot be read */
@@ -43,7 +43,7 @@ final class PemFile {
         if (name.contains("-----") || name.lines().count() > 1) {
             throw new UsageError(option + " takes the name of a file, not its content");
         }
-        place = option + " " + name;
+        optionAndName = option + " " + name;
         blocks = BLOCK.matcher(text(name)).results().toList();
     }
 
@@ -79,14 +79,14 @@ final class PemFile {
     }
 
     /** The private key, which must be for the same algorithm as the given public key. */
-    PrivateKey privateKey(PublicKey of) {
+    PrivateKey privateKey(PublicKey publicKey) {
         MatchResult block = blocks("PRIVATE KEY").findFirst().orElseThrow(() -> wrong("it has no private key in PEM"));
         if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("ENCRYPTED")) {
             throw wrong("the key has a password. Write it without one: openssl pkey -in FILE -out NEW-FILE");
         }
         try {
-            byte[] pkcs8 = block.group(1).equals("PRIVATE KEY") ? bytes(block) : asPkcs8(bytes(block), of);
-            return KeyFactory.getInstance(of.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+            byte[] pkcs8 = block.group(1).equals("PRIVATE KEY") ? bytes(block) : asPkcs8(bytes(block), publicKey);
+            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
             throw wrong("the key is damaged, or does not belong to the certificate of --tls-cert");
         }
@@ -105,28 +105,29 @@ final class PemFile {
     }
 
     /** Wraps an "RSA PRIVATE KEY" or "EC PRIVATE KEY" as PKCS #8, the only format that the JDK reads. */
-    private static byte[] asPkcs8(byte[] key, PublicKey of) {
-        byte[] info = of.getEncoded();
+    private static byte[] asPkcs8(byte[] key, PublicKey publicKey) {
+        // Copy the algorithm, the first element in the public key's DER sequence. A length may take several bytes.
+        byte[] info = publicKey.getEncoded();
         int start = info[1] < 0 ? 2 + (info[1] & Byte.MAX_VALUE) : 2;
         byte[] algorithm = Arrays.copyOfRange(info, start, start + 2 + info[start + 1]);
-        return element(SEQUENCE, VERSION_0, algorithm, element(OCTET_STRING, key));
+        return derElement(SEQUENCE, VERSION_0, algorithm, derElement(OCTET_STRING, key));
     }
 
-    /** Encodes one DER element, with the shortest form of its length. */
-    private static byte[] element(int tag, byte[]... parts) {
+    /** Uses the shortest form of the length, as DER demands. */
+    private static byte[] derElement(int tag, byte[]... parts) {
         int length = Stream.of(parts).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream der = new ByteArrayOutputStream();
         der.write(tag);
-        int zeros = Integer.numberOfLeadingZeros(length | 1) / Byte.SIZE;
+        int zeroBytes = Integer.numberOfLeadingZeros(length | 1) / Byte.SIZE;
         if (length > Byte.MAX_VALUE) {
-            der.write(Byte.MIN_VALUE | Integer.BYTES - zeros);
+            der.write(Byte.MIN_VALUE | Integer.BYTES - zeroBytes);
         }
-        der.write(ByteBuffer.allocate(Integer.BYTES).putInt(length).array(), zeros, Integer.BYTES - zeros);
+        der.write(ByteBuffer.allocate(Integer.BYTES).putInt(length).array(), zeroBytes, Integer.BYTES - zeroBytes);
         Stream.of(parts).forEach(der::writeBytes);
         return der.toByteArray();
     }
 
     UsageError wrong(String what) {
-        return new UsageError(place + ": " + what);
+        return new UsageError(optionAndName + ": " + what);
     }
 }

@@ -21,7 +21,7 @@ record CallOutcome(Object value, Throwable thrown) {
                 : thrown.getClass().getName().equals(other.thrown.getClass().getName());
     }
 
-    Object deliver() throws Throwable {
+    Object returnOrThrow() throws Throwable {
         if (thrown != null) {
             throw thrown;
         }

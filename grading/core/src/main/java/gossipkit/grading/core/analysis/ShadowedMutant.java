@@ -30,7 +30,7 @@ final class ShadowedMutant {
     record Difference(long number, String member, String call, CallOutcome original, CallOutcome mutant) {}
 
     ShadowedMutant(LoadedSubject mutant, LoadedSubject original) {
-        this.subject = mutant.wrapped((own, part) -> pairs(own, original.instancesOf(part)));
+        this.subject = mutant.wrapped((own, part) -> pairedInstances(own, original.instancesOf(part)));
     }
 
     /** The wrapped mutant, which the checks must call. */
@@ -45,7 +45,6 @@ final class ShadowedMutant {
         callsOfRun = 0;
     }
 
-    /** From now on only the mutant is called. */
     void stopComparing() {
         listener = null;
     }
@@ -65,7 +64,7 @@ final class ShadowedMutant {
         return callsInAll;
     }
 
-    private Instances pairs(Instances mutants, Instances originals) {
+    private Instances pairedInstances(Instances mutants, Instances originals) {
         return arguments -> {
             Object[] shared =
                     Stream.of(arguments).map(RecordedMember::repeatable).toArray();
@@ -74,11 +73,11 @@ final class ShadowedMutant {
             }
             InvocationHandler original = originals.make(shared);
             Steps.begin();
-            return pair(CallName.nameOf(arguments), mutants.make(shared), original);
+            return comparingHandler(CallName.nameOf(arguments), mutants.make(shared), original);
         };
     }
 
-    private InvocationHandler pair(String name, InvocationHandler mutant, InvocationHandler original) {
+    private InvocationHandler comparingHandler(String name, InvocationHandler mutant, InvocationHandler original) {
         return (proxy, method, arguments) -> {
             if (halted) {
                 throw new AssertionError("the run is over");
@@ -96,7 +95,7 @@ final class ShadowedMutant {
                 listener.accept(new Difference(callsOfRun, name, CallName.of(method, arguments), expected, found));
                 stopComparing();
             }
-            return found.deliver();
+            return found.returnOrThrow();
         };
     }
 }

@@ -26,8 +26,8 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Records a {@link Tape} (the calls and answers) of each try while the checks run on a correct class. It marks a tape
- * as unreplayable if the check could notice more than the recorded answers.
+ * Records a {@link Tape} of each try (one execution of a check) while the checks run on a correct class. It marks a
+ * tape as unreplayable if the check could notice more than the recorded answers.
  */
 final class TapeRecorder implements Suite.Interceptor {
 
@@ -54,7 +54,8 @@ final class TapeRecorder implements Suite.Interceptor {
             "hashCode",
             "toString");
 
-    private static final Set<Class<?>> VIEWS = Set.of(Iterator.class, ListIterator.class, Set.class, Collection.class);
+    private static final Set<Class<?>> COLLECTION_VIEWS =
+            Set.of(Iterator.class, ListIterator.class, Set.class, Collection.class);
 
     private final Tapes tapes;
     private final Map<Object, Set<Tape>> bySharedRun = new HashMap<>();
@@ -88,21 +89,21 @@ final class TapeRecorder implements Suite.Interceptor {
 
     @Override
     public LoadedSubject wrap(LoadedSubject subject) {
-        return subject.wrapped((own, part) -> arguments -> make(own, part, arguments));
+        return subject.wrapped((own, part) -> arguments -> makeRecordedMember(own, part, arguments));
     }
 
     @Override
     public SharedRuns newSharedRuns() {
-        return new SharedRuns(this::share);
+        return new SharedRuns(this::noteSharedRun);
     }
 
-    private void share(Object run) {
+    private void noteSharedRun(Object run) {
         Set<Tape> tapesOfRun = bySharedRun.computeIfAbsent(run, first -> new LinkedHashSet<>());
         current.shareWith(tapesOfRun);
         tapesOfRun.add(current);
     }
 
-    private InvocationHandler make(Instances instances, Part part, Object[] given) throws Throwable {
+    private InvocationHandler makeRecordedMember(Instances instances, Part part, Object[] given) throws Throwable {
         Tape tape = current;
         Object[] arguments = Stream.of(given).map(RecordedMember::repeatable).toArray();
         InstantSource clock = RecordedMember.clockAmong(arguments);
@@ -111,7 +112,7 @@ final class TapeRecorder implements Suite.Interceptor {
         if (made.thrown() != null || hasArray(arguments)) {
             tape.markUnreplayable();
         }
-        InvocationHandler object = (InvocationHandler) made.deliver();
+        InvocationHandler object = (InvocationHandler) made.returnOrThrow();
         return (proxy, method, values) -> {
             CallOutcome answer = CallOutcome.of(() -> object.invoke(proxy, method, values));
             if (tape != current || values != null && hasArray(values)) {
@@ -119,7 +120,7 @@ final class TapeRecorder implements Suite.Interceptor {
                 current.markUnreplayable();
             }
             tape.addCall(member, method, values, clock.instant(), answer);
-            return watched(answer.deliver(), tape);
+            return watched(answer.returnOrThrow(), tape);
         };
     }
 
@@ -140,11 +141,11 @@ final class TapeRecorder implements Suite.Interceptor {
     private static Object watched(Object result, Tape tape) {
         if (result instanceof Optional<?> optional) {
             return optional.map(held -> watched(held, tape));
-        } else if (!mayChange(result)) {
+        } else if (!isContainer(result)) {
             return result;
         }
         Class<?> type = result instanceof List ? List.class : result instanceof Set ? Set.class : Map.class;
-        if (!type.isInstance(result) || elementsOf(result).stream().limit(1).anyMatch(TapeRecorder::mayChange)) {
+        if (!type.isInstance(result) || elementsOf(result).stream().limit(1).anyMatch(TapeRecorder::isContainer)) {
             tape.markUnreplayable();
             return result;
         }
@@ -157,13 +158,13 @@ final class TapeRecorder implements Suite.Interceptor {
                 tape.markUnreplayable();
             }
             Object read = ReflectionSupport.invokeMethod(method, result, values);
-            return VIEWS.contains(method.getReturnType())
+            return COLLECTION_VIEWS.contains(method.getReturnType())
                     ? watched(read, method.getReturnType(), tape, callsSoFar)
                     : read;
         });
     }
 
-    private static boolean mayChange(Object value) {
+    private static boolean isContainer(Object value) {
         return value instanceof Collection || value instanceof Map || hasArray(value);
     }
 

@@ -16,9 +16,10 @@ import java.util.Map;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 
 /**
- * The recorded calls of the tries that a correct class has passed with one seed. Replaying them on a mutant is much
- * cheaper than running the checks. If the mutant gives the same answers, the try is skipped. Otherwise the real check
- * runs, so a tape never causes a failure. Use this only for trusted mutants in this process, never for a submission.
+ * The recorded calls of the tries (single executions of checks) that a correct class has passed with one seed.
+ * Replaying them on a mutant is much cheaper than running the checks. If the mutant gives the same answers, the try is
+ * skipped. Otherwise the real check runs, so a tape never causes a failure. Use this only for trusted mutants in this
+ * process, never for a submission.
  */
 public final class Tapes {
 
@@ -30,7 +31,6 @@ public final class Tapes {
 
     private record Key(String check, List<Object> sample) {}
 
-    /** Starts empty: no try is skipped until {@link #record} has run. */
     public Tapes(long seed) {
         this.seed = seed;
     }
@@ -63,13 +63,13 @@ public final class Tapes {
                         playback.passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample));
         // If the mutant has read the order of a hash set, the check of determinism repeats the calls of the other
         // checks with another order. Skipped tries give it no calls, so such a mutant is graded without tapes.
-        return usedOrder(mutant.instances())
-                        || mutant.bonus().usable().filter(Tapes::usedOrder).isPresent()
+        return readHashOrder(mutant.instances())
+                        || mutant.bonus().usable().filter(Tapes::readHashOrder).isPresent()
                 ? grader.gradeTasks(mutant, seed)
                 : replayed;
     }
 
-    private static boolean usedOrder(Instances instances) {
+    private static boolean readHashOrder(Instances instances) {
         return instances.observations().usedOrder();
     }
 
@@ -81,7 +81,7 @@ public final class Tapes {
     public final class Playback {
 
         private final LoadedSubject mutant;
-        private final Map<Tape, Boolean> fitting = new HashMap<>();
+        private final Map<Tape, Boolean> fitsBySharedTape = new HashMap<>();
         private long calls;
 
         private Playback(LoadedSubject mutant) {
@@ -104,13 +104,13 @@ public final class Tapes {
         }
 
         private boolean fits(Tape tape) {
-            if (fitting.containsKey(tape)) {
-                return fitting.get(tape);
+            if (fitsBySharedTape.containsKey(tape)) {
+                return fitsBySharedTape.get(tape);
             }
             boolean fits = tape.prerequisites().stream().allMatch(this::fits) && tape.fits(mutant);
             calls += fits ? tape.methodCalls() : 0;
             if (tape.isShared()) {
-                fitting.put(tape, fits);
+                fitsBySharedTape.put(tape, fits);
             }
             return fits;
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Finds the runs in which a survivor answers differently from its original, and makes the shortest a witness. */
 final class WitnessSearch {
 
-    /** More histories add little, since they shrink to about the same run. */
+    /** Comparing stops after this many histories with a difference. More would shrink to about the same run. */
     private static final int HISTORIES_MAX = 8;
 
     private static final int ANSWER_CHARS_MAX = 600;
@@ -59,19 +59,19 @@ final class WitnessSearch {
         }
     }
 
-    /** @param otherwise the check to name if no answer has differed */
-    Witness witness(CheckInfo otherwise) {
+    /** @param fallbackCheck the check to name if no answer has differed */
+    Witness witness(CheckInfo fallbackCheck) {
         long calls = shadow.calls();
         Comparator<Found> byLength = Comparator.comparingLong(Found::length);
         Optional<Sample> history =
                 found.stream().filter(Found::isHistory).min(byLength).map(earliest -> minimised(earliest.sample()));
-        Optional<Sample> scene =
+        Optional<Sample> exampleTest =
                 found.stream().filter(one -> !one.isHistory()).min(byLength).map(Found::sample);
-        return Stream.concat(history.stream(), scene.stream())
-                .map(sample -> Witness.of(sample.check(), calls, drawn(sample)))
+        return Stream.concat(history.stream(), exampleTest.stream())
+                .map(sample -> Witness.of(sample.check(), calls, replayWithDiagram(sample)))
                 .min(Comparator.comparingLong(
                         witness -> witness.run().map(Witness.Run::length).orElse(Long.MAX_VALUE)))
-                .orElse(Witness.of(otherwise, calls, Optional.empty()));
+                .orElse(Witness.of(fallbackCheck, calls, Optional.empty()));
     }
 
     private Sample minimised(Sample sample) {
@@ -86,7 +86,7 @@ final class WitnessSearch {
         return new Sample(sample.check(), shortest.arguments(), sample.calls());
     }
 
-    private Optional<Witness.Run> drawn(Sample sample) {
+    private Optional<Witness.Run> replayWithDiagram(Sample sample) {
         try (RunRecorder recorder = new RunRecorder()) {
             compareUntilDifference(() -> story = recorder.untilAnswer());
             player.bind(recorder);

@@ -35,7 +35,8 @@ final class ArchiveReader {
     private static final Set<ZipMethod> ZIP_METHODS =
             Set.of(ZipMethod.STORED, ZipMethod.DEFLATED, ZipMethod.ENHANCED_DEFLATED, ZipMethod.BZIP2);
 
-    private static final String UNUSUAL = "uses a rare method of compression: hand in a zip with the default settings";
+    private static final String RARE_METHOD =
+            "uses a rare method of compression: hand in a zip with the default settings";
 
     private static final int PATH_CHARS_MAX = 1_000;
     private static final byte[] NOT_READ = {};
@@ -84,7 +85,7 @@ final class ArchiveReader {
         } catch (IOException | RuntimeException | StackOverflowError damaged) {
             // The archive is in memory, so the cause cannot be a disk error.
             boolean isUnusual = String.valueOf(damaged.getMessage()).startsWith("Unsupported compression method");
-            throw unreadable(isUnusual ? UNUSUAL : "is damaged: pack your sources again");
+            throw unreadable(isUnusual ? RARE_METHOD : "is damaged: pack your sources again");
         }
     }
 
@@ -107,12 +108,12 @@ final class ArchiveReader {
 
     /** Adds one compressed source file, such as {@code Gate.java.gz}. */
     private void addSingleSource(byte[] content) throws UnpackException {
-        String own = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
-        String file = own.substring(0, own.lastIndexOf('.'));
+        String archiveName = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
+        String file = archiveName.substring(0, archiveName.lastIndexOf('.'));
         if (!FileKinds.isJava(file)) {
             throw unreadable("is not a zip, jar, 7z or tar archive: hand in a zip");
         }
-        files.put(inSubject(file), content);
+        files.put(pathInSubject(file), content);
     }
 
     private void unzip(byte[] archive) throws IOException, UnpackException {
@@ -132,6 +133,7 @@ final class ArchiveReader {
     private void requireSmallDirectory(byte[] zip) throws UnpackException {
         int entries = 0;
         for (int i = 0; i + 3 < zip.length; i++) {
+            // These four bytes begin each entry of a zip's central directory.
             entries += zip[i] == 'P' && zip[i + 1] == 'K' && zip[i + 2] == 1 && zip[i + 3] == 2 ? 1 : 0;
         }
         if (entries > 10 * UnpackLimit.FILES_MAX) {
@@ -144,7 +146,7 @@ final class ArchiveReader {
             throw new PasswordRequiredException(name);
         }
         if (ZIP_METHODS.stream().noneMatch(method -> method.getCode() == entry.getMethod())) {
-            throw unreadable(UNUSUAL);
+            throw unreadable(RARE_METHOD);
         }
         try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
             add(entry, in);
@@ -166,7 +168,7 @@ final class ArchiveReader {
                 // Files share one compressed stream: even one that is skipped has to be expanded.
                 limit.countBytes(entry.getSize());
                 if (register(entry)) {
-                    files.put(inSubject(pathOf(entry)), content(seven, entry));
+                    files.put(pathInSubject(pathOf(entry)), content(seven, entry));
                 }
             }
         }
@@ -195,7 +197,7 @@ final class ArchiveReader {
         }
     }
 
-    /** Counts and lists the entry, and says whether its content is wanted. */
+    /** Counts and lists the entry, and returns whether its content must be read. */
     private boolean register(ArchiveEntry entry) throws UnpackException {
         limit.countFile();
         if (entry.isDirectory() || path.length() + entry.getName().length() > PATH_CHARS_MAX) {
@@ -205,12 +207,12 @@ final class ArchiveReader {
         if (FileKinds.isLibrary(file, entry.getSize()) || escapesRoot(file) || !FileKinds.isAuthored(file)) {
             return false;
         }
-        limit.countName(inSubject(file));
+        limit.countName(pathInSubject(file));
         // A data file that is too large is not listed, or a test would read it as empty.
         if (FileKinds.mayBeData(file) && !FileKinds.mayHoldSource(file)) {
             return limit.admitsData(entry.getSize());
         }
-        files.put(inSubject(file), NOT_READ);
+        files.put(pathInSubject(file), NOT_READ);
         return FileKinds.mayHoldSource(file);
     }
 
@@ -218,7 +220,7 @@ final class ArchiveReader {
         String file = pathOf(entry);
         // Read one byte beyond the limit, so that an oversized source can be detected.
         files.put(
-                inSubject(file),
+                pathInSubject(file),
                 FileKinds.isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
     }
 
@@ -231,7 +233,7 @@ final class ArchiveReader {
         return parts.get(0).isEmpty() || parts.get(0).endsWith(":") || parts.contains("..");
     }
 
-    private String inSubject(String file) {
+    private String pathInSubject(String file) {
         return path.isEmpty() ? file : path + "/" + file;
     }
 

@@ -8,10 +8,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 /** Reads a tar, and rejects large extended headers: the library applies all their fields to each later file. */
 final class BoundedTar extends TarArchiveInputStream {
 
-    /** Archivers put long names and file attributes there, which need a few kilobytes. */
+    /** Archivers put long names and file attributes into extended headers, and these need a few kilobytes. */
     static final int HEADER_BYTES_MAX = 1_000_000;
 
-    /** An extended header is larger than {@link #HEADER_BYTES_MAX}. */
     static final class HeaderTooLarge extends IOException {
         private static final long serialVersionUID = 1L;
     }

@@ -29,7 +29,6 @@ enum Compression {
         this.decoder = decoder;
     }
 
-    /** Empty if the file is not compressed. */
     static Optional<Compression> of(byte[] file) {
         return Arrays.stream(values()).filter(one -> one.beginsAt(file, 0)).findFirst();
     }

@@ -8,20 +8,20 @@ import java.util.regex.Pattern;
 public final class FileKinds {
 
     /** The endings of archives, including formats that the kit cannot open: their authors are told so. */
-    private static final Pattern ENDING =
+    private static final Pattern ARCHIVE_ENDING =
             Pattern.compile("\\.(zip|jar|7z|tar|t?gz|t?bz2?|t?xz|rar|zipx|t?zst|lz|lzma|lz4|cab|7z\\.001)$");
 
     private static final int JAR_BYTES_MAX = 1_000_000;
 
     private FileKinds() {}
 
-    /** Whether that file of an archive or a commit is a large jar, which would use up the limits for nothing. */
+    /** Whether a file of an archive or a commit is a large jar, which would use up the limits for nothing. */
     public static boolean isLibrary(String file, long bytes) {
         return file.endsWith(".jar") && bytes > JAR_BYTES_MAX;
     }
 
     public static boolean isArchive(String file) {
-        return ENDING.matcher(file.toLowerCase(Locale.ROOT)).find();
+        return ARCHIVE_ENDING.matcher(file.toLowerCase(Locale.ROOT)).find();
     }
 
     /** Whether the folder was made by a tool, such as Maven, git or macOS. */
@@ -44,7 +44,6 @@ public final class FileKinds {
         return path.toLowerCase(Locale.ROOT).matches(".*\\.([ctp]sv|dat|data|txt)|(.*/)?[^./]+");
     }
 
-    /** Whether a file of that name may be a source, or an archive with sources. */
     public static boolean mayHoldSource(String path) {
         return mayBeSource(path) || isArchive(path);
     }

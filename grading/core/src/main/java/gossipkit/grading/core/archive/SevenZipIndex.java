@@ -12,10 +12,10 @@ import org.apache.commons.compress.PasswordRequiredException;
  */
 final class SevenZipIndex {
 
-    private static final int OFFSET_AT = 12;
-    private static final int START_BYTES = 32;
+    private static final int INDEX_OFFSET_POSITION = 12;
+    private static final int START_HEADER_BYTES = 32;
     private static final int COMPRESSED = 0x17;
-    private static final String AES = "\u0006\u00f1\u0007\u0001";
+    private static final String AES_CODER_ID = "\u0006\u00f1\u0007\u0001";
     private static final int AES_WITHIN_BYTES = 128;
     private static final int ID_LENGTH_BITS = 0x0f;
     private static final int HAS_MANY_STREAMS = 0x10;
@@ -37,28 +37,28 @@ final class SevenZipIndex {
     }
 
     private long read() throws IOException {
-        bytes.position(Math.toIntExact(START_BYTES + bytes.getLong(OFFSET_AT)));
+        bytes.position(Math.toIntExact(START_HEADER_BYTES + bytes.getLong(INDEX_OFFSET_POSITION)));
         if (bytes.get() != COMPRESSED) {
             return 0;
         }
         int length = Math.min(bytes.remaining(), AES_WITHIN_BYTES);
-        if (new String(bytes.array(), bytes.position(), length, StandardCharsets.ISO_8859_1).contains(AES)) {
+        if (new String(bytes.array(), bytes.position(), length, StandardCharsets.ISO_8859_1).contains(AES_CODER_ID)) {
             throw new PasswordRequiredException("7z");
         }
         skipPackedStream();
-        // The coders begin, with one folder that is described right here and has one coder.
+        // 7z format: UnpackInfo (0x07), Folder (0x0b), 1 folder, not external (0), 1 coder. Its size follows 0x0c.
         expect(0x07, 0x0b, 1, 0, 1);
         skipCoder();
         expect(0x0c);
-        return number();
+        return readVarint();
     }
 
-    /** Skips the position of the packed stream, the count of one, its size, and any checksum. */
+    /** Skips PackInfo (0x06): the position, 1 stream, its size (0x09), any checksum (0x0a), and the end mark (0). */
     private void skipPackedStream() throws IOException {
         expect(0x06);
-        number();
+        readVarint();
         expect(1, 0x09);
-        number();
+        readVarint();
         if (bytes.get(bytes.position()) != 0) {
             expect(0x0a, 1);
             bytes.getInt();
@@ -73,7 +73,7 @@ final class SevenZipIndex {
         }
         skip(flags & ID_LENGTH_BITS);
         if ((flags & HAS_PROPERTIES) != 0) {
-            skip(number());
+            skip(readVarint());
         }
     }
 
@@ -89,8 +89,8 @@ final class SevenZipIndex {
         }
     }
 
-    /** Reads a 7z varint. The first byte's leading 1s count the further bytes; its other bits are the highest. */
-    private long number() {
+    /** The first byte's leading 1s count the further bytes; its other bits are the highest. */
+    private long readVarint() {
         int first = Byte.toUnsignedInt(bytes.get());
         long value = 0;
         for (int i = 0; i < Long.BYTES; i++) {

@@ -28,7 +28,7 @@ public final class UnpackProcess {
     private static final int HEAP_MEGABYTES = 512;
 
     /** More CPU time than any {@link UnpackLimit} allows. */
-    private static final Duration AMPLE = Duration.ofMinutes(5);
+    private static final Duration IDLE_CPU_LIMIT = Duration.ofMinutes(5);
 
     private static final Executor AFTER_IDLING = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
     private static final UnpackProcess SHARED = new UnpackProcess(CpuTimeSource.ofSystem());
@@ -60,8 +60,8 @@ public final class UnpackProcess {
         if (limit.timeLeft().isNegative()) {
             throw limit.tooSlow();
         }
-        ChildProcess host = take();
-        host.beginLife(limit.timeLeft());
+        ChildProcess host = takeOrStartProcess();
+        host.beginBudget(limit.timeLeft());
         try {
             return exchange(host, name, path, archive, limit);
         } catch (RuntimeException | Error halfAnswered) {
@@ -69,16 +69,16 @@ public final class UnpackProcess {
             throw halfAnswered;
         } catch (IOException died) {
             try (host) {
-                if (!host.wasTooCostly() && !host.ranOutOfMemory()) {
+                if (!host.wasOverBudget() && !host.ranOutOfMemory()) {
                     throw died;
                 }
                 limit.spendAllTime();
-                throw host.wasTooCostly() ? limit.tooSlow() : limit.tooMuchMemory();
+                throw host.wasOverBudget() ? limit.tooSlow() : limit.tooMuchMemory();
             }
         } finally {
             host.answered();
-            limit.spendTime(host.beginLife(AMPLE));
-            keep(host);
+            limit.spendTime(host.beginBudget(IDLE_CPU_LIMIT));
+            keepWhileIdle(host);
         }
     }
 
@@ -105,17 +105,17 @@ public final class UnpackProcess {
         return files;
     }
 
-    private ChildProcess take() throws IOException {
+    private ChildProcess takeOrStartProcess() throws IOException {
         ChildProcess host = idle.getAndSet(null);
-        boolean usable = host != null && host.isAlive() && !host.wasTooCostly();
+        boolean usable = host != null && host.isAlive() && !host.wasOverBudget();
         try {
-            return usable ? host : new ChildProcess(command(), AMPLE, AMPLE, cpuTime);
+            return usable ? host : new ChildProcess(command(), IDLE_CPU_LIMIT, IDLE_CPU_LIMIT, cpuTime);
         } catch (GraderFault cannotStart) {
             throw new IOException(cannotStart);
         }
     }
 
-    private void keep(ChildProcess host) {
+    private void keepWhileIdle(ChildProcess host) {
         AtomicReference<ChildProcess> kept = new AtomicReference<>(host);
         idle = kept;
         AFTER_IDLING.execute(() -> Optional.ofNullable(kept.getAndSet(null)).ifPresent(ChildProcess::close));

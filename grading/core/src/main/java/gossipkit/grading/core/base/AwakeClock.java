@@ -14,10 +14,7 @@ public final class AwakeClock {
     private long lastReading;
     private long awakeNanos;
 
-    /**
-     * @param nanoTime such as {@link System#nanoTime}
-     * @param gapMax the longest gap between two readings that is counted in full
-     */
+    /** @param gapMax the longest gap between two readings that is counted in full */
     public AwakeClock(LongSupplier nanoTime, Duration gapMax) {
         this.nanoTime = nanoTime;
         this.gapNanosMax = gapMax.toNanos();

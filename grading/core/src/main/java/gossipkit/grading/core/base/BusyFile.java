@@ -19,11 +19,7 @@ public final class BusyFile {
 
     private BusyFile() {}
 
-    /**
-     * Makes that change as soon as the file is free.
-     *
-     * @throws IOException if it fails for another reason, or for two seconds
-     */
+    /** Makes the change as soon as the file is free. Gives up after two seconds, or at once on another error. */
     public static void retry(IORunnable change) throws IOException {
         retry(change, TRIES);
     }
@@ -42,7 +38,7 @@ public final class BusyFile {
         }
     }
 
-    /** Whether an open file can cause that failure on Windows. A sharing violation has no class of its own. */
+    /** Whether an open file can cause the failure on Windows. A sharing violation has no class of its own. */
     static boolean mayBeOpen(IOException failure) {
         return failure instanceof AccessDeniedException
                 || failure instanceof DirectoryNotEmptyException

@@ -9,20 +9,19 @@ import java.util.Optional;
  */
 public final class ChecksummedJson {
 
-    private static final int HEAD_CHARS = head("", "").length();
+    private static final int PREFIX_CHARS = checksumPrefix("", "").length();
 
     private ChecksummedJson() {}
 
-    /** The line to store under that name. */
     public static String write(String name, Record value) {
         String fields = WireText.of(value).substring(1);
-        return head(name, fields) + fields;
+        return checksumPrefix(name, fields) + fields;
     }
 
     /** The result in a line that was stored under that name, unless the line is damaged or edited. */
     public static <T> Optional<T> read(String name, String line, Class<T> kind) {
-        String fields = line.substring(Math.min(HEAD_CHARS, line.length())).stripTrailing();
-        if (!line.startsWith(head(name, fields))) {
+        String fields = line.substring(Math.min(PREFIX_CHARS, line.length())).stripTrailing();
+        if (!line.startsWith(checksumPrefix(name, fields))) {
             return Optional.empty();
         }
         try {
@@ -32,7 +31,7 @@ public final class ChecksummedJson {
         }
     }
 
-    private static String head(String name, String fields) {
+    private static String checksumPrefix(String name, String fields) {
         return "{\"sha256\":\"" + new Sha256().addPart(name).addPart(fields).hex() + "\",";
     }
 }

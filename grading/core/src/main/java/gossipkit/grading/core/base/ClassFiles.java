@@ -23,7 +23,7 @@ public final class ClassFiles {
 
     private ClassFiles() {}
 
-    /** @throws GraderFault if that loader has no class of that binary name */
+    /** @throws GraderFault if the loader has no class with this binary name */
     public static byte[] read(ClassLoader loader, String name) {
         try (InputStream bytes = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (bytes == null) {
@@ -86,7 +86,6 @@ public final class ClassFiles {
         return name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
     }
 
-    /** The syntax tree of a class file. */
     public static ClassNode parse(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);

@@ -14,15 +14,14 @@ import java.util.stream.Stream;
 public final class FileErrors {
 
     /** Java has no exception type for a full disk, only the words of Linux, macOS and Windows. */
-    private static final Pattern FULL = Pattern.compile("(?i)no space left|quota exceeded|not enough space");
+    private static final Pattern DISK_FULL = Pattern.compile("(?i)no space left|quota exceeded|not enough space");
 
     private FileErrors() {}
 
-    /** Whether a full disk is among the causes of a failure. */
     public static boolean isDiskFull(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(cause -> cause instanceof IOException refusal
-                        && FULL.matcher(reason(refusal)).find());
+                        && DISK_FULL.matcher(reason(refusal)).find());
     }
 
     /** The message for an invalid path. Java replaces each letter that it cannot decode with a question mark. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param graded the file that declares the class of the lab, or else another class that the lab asks for
  * @param helpers the other files that were compiled
- * @param passedOver the first files that were not compiled, copies first
+ * @param passedOver the first files that were not compiled, duplicates first
  * @param morePassedOver how many further files were not compiled
  * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
  * @param remarks notes for the learner about the compiled files; null in older cached grades
@@ -26,14 +26,9 @@ public record FileSelection(
     private static final int PASSED_OVER_MAX = 20;
     private static final int CHARS_MAX = 200;
 
-    /** The errors that javac reports for text in the wrong encoding. */
-    private static final String GARBLED = ":\\d+: (illegal (character|escape|unicode)|unclosed )";
+    private static final String ENCODING_ERROR = ":\\d+: (illegal (character|escape|unicode)|unclosed )";
 
-    /**
-     * A file that was not compiled.
-     *
-     * @param reason why not, in a few words
-     */
+    /** A file that was not compiled, and the reason in a few words. */
     public record PassedOver(String file, String reason) {
 
         public PassedOver {
@@ -52,12 +47,12 @@ public record FileSelection(
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
     }
 
-    public FileSelection withMore(List<String> further) {
-        List<String> all = Stream.concat(remarks.stream(), further.stream()).toList();
+    public FileSelection withMore(List<String> moreRemarks) {
+        List<String> all = Stream.concat(remarks.stream(), moreRemarks.stream()).toList();
         return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, all);
     }
 
-    /** Whether there was nothing to choose or remark: the graded file has that name, and no file was passed over. */
+    /** Whether there was nothing to report: the graded file has the expected name, and all files were compiled. */
     public boolean isObvious(String expectedName) {
         return graded.equals(expectedName) && passedOver.isEmpty() && remarks.isEmpty();
     }
@@ -65,7 +60,7 @@ public record FileSelection(
     /** The compiler's errors, after a line about the encoding if that can be their cause. */
     public String explain(String errors) {
         Optional<String> garbled = notUtf8.stream()
-                .filter(file -> Pattern.compile("(?m)^" + Pattern.quote(file) + GARBLED)
+                .filter(file -> Pattern.compile("(?m)^" + Pattern.quote(file) + ENCODING_ERROR)
                         .matcher(errors)
                         .find())
                 .findFirst();

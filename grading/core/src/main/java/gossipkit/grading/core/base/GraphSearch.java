@@ -31,13 +31,14 @@ public final class GraphSearch {
     /** The targets, and each of the nodes that has a path to a target. */
     public static <T> Set<T> leadingTo(
             Collection<T> targets, Collection<T> nodes, Function<T, Collection<T>> successors) {
-        Map<T, List<T>> before = new HashMap<>();
+        Map<T, List<T>> predecessors = new HashMap<>();
         for (T node : nodes) {
             successors
                     .apply(node)
-                    .forEach(next -> before.computeIfAbsent(next, first -> new ArrayList<>())
+                    .forEach(next -> predecessors
+                            .computeIfAbsent(next, first -> new ArrayList<>())
                             .add(node));
         }
-        return from(targets, node -> before.getOrDefault(node, List.of()));
+        return from(targets, node -> predecessors.getOrDefault(node, List.of()));
     }
 }

@@ -15,12 +15,11 @@ public final class InheritedSettings {
 
     private InheritedSettings() {}
 
-    /** The flags for a child's JVM. */
     public static List<String> flags() {
         return flagsOf(HOME, DEBUG).toList();
     }
 
-    /** The flags for a child that works on the kit in that folder. */
+    /** The flags for a child that works on the kit in the folder {@code home}. */
     public static List<String> flags(Path home) {
         return Stream.concat(Stream.of("-D" + HOME + "=" + home), flagsOf(DEBUG))
                 .toList();

@@ -15,7 +15,7 @@ import java.util.zip.ZipOutputStream;
 /** Packs files into a jar. The same files always give the same bytes. */
 public final class JarBytes {
 
-    private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+    private static final LocalDateTime FIXED_ENTRY_TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
 
     private JarBytes() {}
 
@@ -31,7 +31,7 @@ public final class JarBytes {
             zip.setLevel(level);
             for (Map.Entry<String, byte[]> file : withFolders(entries).entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
-                entry.setTimeLocal(TIME);
+                entry.setTimeLocal(FIXED_ENTRY_TIME);
                 zip.putNextEntry(entry);
                 zip.write(file.getValue());
             }
@@ -39,7 +39,6 @@ public final class JarBytes {
         return jar.toByteArray();
     }
 
-    /** The files in a jar or zip, by path. */
     public static SortedMap<String, byte[]> entriesOf(byte[] jar) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {

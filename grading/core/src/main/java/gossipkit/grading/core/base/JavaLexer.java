@@ -33,7 +33,7 @@ public final class JavaLexer {
         return scan(text).stream().map(Token::text).toList();
     }
 
-    /** The tokens of that source with their positions, for a caller that edits it. */
+    /** The tokens of the source with their positions, for a caller that edits it. */
     public static List<Token> scan(String text) {
         JavaLexer lexer = new JavaLexer(text);
         List<Token> tokens = new ArrayList<>();
@@ -108,8 +108,8 @@ public final class JavaLexer {
         StringBuilder edited = new StringBuilder();
         Token last = new Token("", 0, 0);
         for (Token token : scan(text)) {
-            boolean isMeant = token.text().equals(name) && !last.text().equals(".");
-            edited.append(text, last.end(), token.start()).append(isMeant ? newName : token.text());
+            boolean isOccurrence = token.text().equals(name) && !last.text().equals(".");
+            edited.append(text, last.end(), token.start()).append(isOccurrence ? newName : token.text());
             last = token;
         }
         return edited + text.substring(last.end());

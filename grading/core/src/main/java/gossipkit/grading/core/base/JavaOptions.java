@@ -3,11 +3,7 @@ package gossipkit.grading.core.base;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The options that every JVM takes from the environment. The launchers follow the same rule.
- *
- * @param environment the environment variables of a process
- */
+/** Reads the options that every JVM takes from environment variables. The launch scripts follow the same rule. */
 public record JavaOptions(Map<String, String> environment) {
 
     private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");

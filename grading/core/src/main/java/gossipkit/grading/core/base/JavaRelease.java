@@ -33,11 +33,7 @@ public enum JavaRelease {
         return number <= RUNNING;
     }
 
-    /**
-     * Stops a command whose JDK is too old.
-     *
-     * @throws UsageError that says which JDK to install
-     */
+    /** @throws UsageError that says which JDK to install, if the running one is too old */
     public void requireAvailable() {
         if (!isAvailable()) {
             throw new UsageError("the course uses Java " + number + ", but the kit runs on Java " + RUNNING
@@ -45,11 +41,7 @@ public enum JavaRelease {
         }
     }
 
-    /**
-     * The options that make javac compile for this release.
-     *
-     * @throws UsageError if the running JDK is too old
-     */
+    /** The options that make javac compile for this release. Throws as {@link #requireAvailable} does. */
     public List<String> compilerOptions() {
         requireAvailable();
         // If javac is told to compile for its own release, it is only slower.

@@ -6,8 +6,7 @@ import java.util.stream.Stream;
 /**
  * Formats a command line of the kit for the user's shell. Every message that names a command uses this class.
  *
- * @param launcher the script, as it is typed
- * @param shell the shell that reads the command
+ * @param launcher the kit's launch script, as it is typed
  */
 public record KitCommand(String launcher, Shell shell) {
 
@@ -25,7 +24,6 @@ public record KitCommand(String launcher, Shell shell) {
                     System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser())
             .withCourse(System.getProperty(COURSE));
 
-    /** The launcher at that path, called from that shell. */
     public static KitCommand started(String path, Shell shell) {
         return new KitCommand(shell.program(path), shell);
     }

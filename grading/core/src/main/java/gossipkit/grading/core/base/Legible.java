@@ -26,7 +26,7 @@ public final class Legible {
     private static final Pattern OUTER_SPACE =
             Pattern.compile("^ |(?<![,:;>]) (?=[ ,:;)\\]}]|$)|(?<=[,:;>] |[(\\[{]) ");
 
-    private static final Pattern LONG_RUN = Pattern.compile("([^ ])\\1{199,}+");
+    private static final Pattern REPEATED_CHARACTER = Pattern.compile("([^ ])\\1{199,}+");
     private static final Pattern DURATION = Pattern.compile("\\bPT(?:-?[0-9.]{1,30}[HMS]){1,3}\\b");
     private static final int MILLIS_DIGITS = 3;
     private static final int NANOS_DIGITS = 9;
@@ -35,14 +35,14 @@ public final class Legible {
 
     /** Escapes a name or a sentence. A line break in it counts as part of a value, and is escaped too. */
     public static String line(String text) {
-        return escaped(OUTER_SPACE, characters(text));
+        return escaped(OUTER_SPACE, toShortAscii(text));
     }
 
     /** Escapes a sentence on the first line, and a diagram on any further lines. The diagram keeps its spaces. */
     public static String block(String text) {
         String[] lines = text.split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
-            lines[i] = i == 0 ? line(lines[i]) : characters(lines[i]);
+            lines[i] = i == 0 ? line(lines[i]) : toShortAscii(lines[i]);
         }
         return String.join("\n", lines);
     }
@@ -96,8 +96,10 @@ public final class Legible {
         }
     }
 
-    private static String characters(String text) {
-        String counted = LONG_RUN.matcher(text)
+    /** Replaces 200 or more equal characters with their count, rewrites durations, and escapes all but ASCII. */
+    private static String toShortAscii(String text) {
+        String counted = REPEATED_CHARACTER
+                .matcher(text)
                 .replaceAll(run -> Matcher.quoteReplacement(
                         "<" + run.group().length() / run.group(1).length() + " times " + run.group(1) + ">"));
         return escaped(NOT_ASCII, durations(counted));

@@ -11,24 +11,23 @@ import java.util.function.ToIntFunction;
 /** Suggests known names for a misspelt one, for "did you mean" messages. */
 public final class NearestNames {
 
-    private static final int SHOWN = 3;
+    private static final int SUGGESTIONS_MAX = 3;
 
     private NearestNames() {}
 
     /** A message suffix with the nearest known names: {@code "; did you mean a or b?"}. */
     public static String suggest(String name, List<String> known) {
         List<String> nearest = known.stream()
-                .sorted(Comparator.comparingInt((String candidate) -> distance(name, candidate))
+                .sorted(Comparator.comparingInt((String candidate) -> levenshtein(name, candidate))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(SHOWN)
+                .limit(SUGGESTIONS_MAX)
                 .toList();
         return nearest.isEmpty() ? "" : "; did you mean " + String.join(" or ", nearest) + "?";
     }
 
     /**
-     * A message suffix with the nearest known name if this may be a typo, or else with all known names.
-     *
-     * @param lead the words before the list of all, such as {@code the labs are}
+     * A message suffix with the nearest known name if this may be a typo. Otherwise it lists all known names after
+     * {@code lead}, such as "the labs are".
      */
     public static String orAll(String name, Collection<String> known, String lead) {
         return typoOf(name, known)
@@ -38,7 +37,8 @@ public final class NearestNames {
 
     /** The nearest known name, if it is close enough for a typo. */
     public static Optional<String> typoOf(String name, Collection<String> known) {
-        ToIntFunction<String> distance = one -> distance(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
+        ToIntFunction<String> distance =
+                one -> levenshtein(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
         return known.stream()
                 .min(Comparator.comparingInt(distance))
                 .filter(nearest -> distance.applyAsInt(nearest) <= Math.max(2, nearest.length() / 3));
@@ -49,10 +49,10 @@ public final class NearestNames {
      * two in a long name. Swapping two adjacent letters is one edit.
      */
     public static Optional<String> misspelt(String name, Collection<String> known) {
-        ToIntFunction<String> slips = one -> isSwapped(name, one) ? 1 : distance(name, one);
+        ToIntFunction<String> edits = one -> isSwapped(name, one) ? 1 : levenshtein(name, one);
         return known.stream()
-                .min(Comparator.comparingInt(slips))
-                .filter(nearest -> slips.applyAsInt(nearest) <= Math.min(2, (nearest.length() + 1) / 4));
+                .min(Comparator.comparingInt(edits))
+                .filter(nearest -> edits.applyAsInt(nearest) <= Math.min(2, (nearest.length() + 1) / 4));
     }
 
     private static boolean isSwapped(String one, String other) {
@@ -63,19 +63,18 @@ public final class NearestNames {
                         one.substring(0, first) + one.charAt(first + 1) + one.charAt(first) + one.substring(first + 2));
     }
 
-    /** The Levenshtein distance. */
-    private static int distance(String from, String to) {
+    private static int levenshtein(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int column = 0; column < row.length; column++) {
             row[column] = column;
         }
         for (int letter = 0; letter < from.length(); letter++) {
-            advance(row, from.charAt(letter), to);
+            computeNextRow(row, from.charAt(letter), to);
         }
         return row[to.length()];
     }
 
-    private static void advance(int[] row, char letter, String to) {
+    private static void computeNextRow(int[] row, char letter, String to) {
         int diagonal = row[0]++;
         for (int column = 1; column < row.length; column++) {
             int replaced = diagonal + (letter == to.charAt(column - 1) ? 0 : 1);

@@ -14,7 +14,6 @@ public final class OwnerOnlyPermissions {
         return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
     }
 
-    /** The attributes to create a file with. */
     public static FileAttribute<?>[] file() {
         return isSupported()
                 ? new FileAttribute<?>[] {

@@ -15,7 +15,6 @@ public final class PathOrder {
 
     private PathOrder() {}
 
-    /** The path with {@code /} between its parts. */
     public static String withSlashes(Path path) {
         return path.toString().replace(path.getFileSystem().getSeparator(), "/");
     }
@@ -25,7 +24,6 @@ public final class PathOrder {
         return folder.relativize(file).toString().replace('\\', '/');
     }
 
-    /** The wanted entries of a folder, in the portable order. */
     public static List<Path> list(Path folder, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(wanted).sorted(PORTABLE).toList();

@@ -14,11 +14,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/**
- * The parsed {@code mutations.xml}, in which PIT reports the result of each mutation.
- *
- * @param entries in PIT's order, which depends on its threads
- */
+/** The parsed {@code mutations.xml}, with PIT's result for each mutation. The order depends on PIT's threads. */
 public record PitFile(List<Entry> entries, FileTime written) {
 
     public record Entry(Element element) {

@@ -7,11 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The folders in which the system looks for programs.
- *
- * @param folders as the variable {@code PATH} lists them
- */
+/** The folders in which the system looks for programs, as the variable {@code PATH} lists them. */
 public record SearchPath(String folders) {
 
     /** The extensions of programs, which a Windows command omits. */
@@ -21,7 +17,6 @@ public record SearchPath(String folders) {
         return new SearchPath(System.getenv().getOrDefault("PATH", ""));
     }
 
-    /** The first program of that name. */
     public Optional<Path> find(String program) {
         return Stream.of(folders.split(Pattern.quote(File.pathSeparator)))
                 .flatMap(folder -> ENDINGS.stream().map(ending -> new File(folder, program + ending)))

@@ -43,9 +43,9 @@ public enum Shell {
         /** PowerShell reads a leading quote as a string, not a command, so the quote opens after the first folder. */
         @Override
         String program(String path) {
-            String own = path.replace('/', '\\');
-            int first = own.indexOf('\\') + 1;
-            return own.substring(0, first) + word(own.substring(first));
+            String windowsPath = path.replace('/', '\\');
+            int first = windowsPath.indexOf('\\') + 1;
+            return windowsPath.substring(0, first) + word(windowsPath.substring(first));
         }
 
         /** The two shells have no common way to continue a line. */
@@ -55,10 +55,10 @@ public enum Shell {
         }
     };
 
-    private final Pattern plain;
+    private final Pattern needsNoQuotes;
 
-    Shell(String plain) {
-        this.plain = Pattern.compile(plain);
+    Shell(String needsNoQuotes) {
+        this.needsNoQuotes = Pattern.compile(needsNoQuotes);
     }
 
     /** The shell that the launcher names. Without a launcher, as under Maven, it is the usual one of this system. */
@@ -70,7 +70,7 @@ public enum Shell {
     /** An argument as a user would type it: quoted where the shell needs that, and safe to print. */
     public String word(String argument) {
         String safe = Harmless.line(argument, Harmless.CHARS_MAX);
-        return plain.matcher(safe).matches() ? safe : quoted(safe);
+        return needsNoQuotes.matcher(safe).matches() ? safe : quoted(safe);
     }
 
     /** Wraps a command into lines of that width that still run when pasted; empty if the shell cannot do that. */

@@ -28,7 +28,7 @@ public final class SourceNormalizer {
             "gossipkit/(?:.*/)?(?=(?:viva|debrief|simulation)/|tests/Experiments\\.)(\\w+)/(\\w+)\\.java"
                     + "|.*\\.(md|html|png|svg|jpe?g|gif)");
 
-    private static final Pattern LIST_OF_NAMES = Pattern.compile(".*(/META-INF/services/.*|/purity/.*\\.txt)");
+    private static final Pattern LINE_LIST_FILE = Pattern.compile(".*(/META-INF/services/.*|/purity/.*\\.txt)");
     private static final Pattern UNICODE_ESCAPE = Pattern.compile("\\\\\\\\|\\\\u+(\\p{XDigit}{4})");
     private static final String TEXT_BLOCK = "\"\"\"";
     private static final int HEX = 16;
@@ -38,14 +38,14 @@ public final class SourceNormalizer {
     /** The files that can affect a grade, each in its normalised form. The keys are their paths in a jar. */
     public static SortedMap<String, String> of(Map<String, byte[]> files) {
         SortedMap<String, String> code = new TreeMap<>();
-        // For each file that may be unused: the words that a source must all contain to count as using it.
-        Map<String, List<String>> unused = new TreeMap<>();
+        // For each optional file: a source counts as using it if the source contains all of these words.
+        Map<String, List<String>> wordsThatUse = new TreeMap<>();
         files.forEach((path, content) -> {
             Matcher optional = OPTIONAL.matcher(path);
             if (!LEFT_OUT.matcher(path).matches()) {
-                code.put(path, reduced(path, content));
+                code.put(path, normalised(path, content));
                 if (optional.matches()) {
-                    unused.put(
+                    wordsThatUse.put(
                             path,
                             optional.group(1) == null
                                     ? List.of(optional.group(3))
@@ -54,15 +54,15 @@ public final class SourceNormalizer {
             }
         });
         List<String> users = code.keySet().stream()
-                .filter(path -> path.startsWith("gossipkit/tests/") && !unused.containsKey(path))
+                .filter(path -> path.startsWith("gossipkit/tests/") && !wordsThatUse.containsKey(path))
                 .toList();
         Set<String> used = GraphSearch.from(users, user -> {
             Set<String> words = wordsIn(code.get(user));
-            return unused.keySet().stream()
-                    .filter(path -> words.containsAll(unused.get(path)))
+            return wordsThatUse.keySet().stream()
+                    .filter(path -> words.containsAll(wordsThatUse.get(path)))
                     .toList();
         });
-        code.keySet().removeIf(path -> unused.containsKey(path) && !used.contains(path));
+        code.keySet().removeIf(path -> wordsThatUse.containsKey(path) && !used.contains(path));
         return code;
     }
 
@@ -78,19 +78,19 @@ public final class SourceNormalizer {
         return hash.hex();
     }
 
-    private static String reduced(String path, byte[] content) {
+    private static String normalised(String path, byte[] content) {
         boolean isJava = path.endsWith(".java");
         String text = new String(content, isJava ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1)
                 .replace("\r\n", "\n");
         if (isJava) {
             String code = ofJava(text);
-            // A report names the line at which a JUnit test of an imported lab has failed.
+            // The layout of an imported lab's JUnit test counts, because a report names the line at which it failed.
             return path.startsWith("gossipkit/tests/")
                             && (code.contains("org.junit.jupiter.") || code.contains("@ gossipkit.tests.Checks"))
                     ? code + text
                     : code;
         }
-        if (LIST_OF_NAMES.matcher(path).matches()) {
+        if (LINE_LIST_FILE.matcher(path).matches()) {
             return text.replaceAll("(?m)^#.*", "").strip().replaceAll("\\s*\n", "\n");
         }
         return path.endsWith(".yaml") || path.endsWith(".yml") ? ofYaml(text) : text;

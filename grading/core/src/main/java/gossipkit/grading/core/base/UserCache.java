@@ -10,7 +10,7 @@ public final class UserCache {
 
     private UserCache() {}
 
-    /** The cache folder of this process's user. It need not exist. */
+    /** The folder need not exist. */
     public static Path folder() {
         return folder(System.getenv(), System.getProperty("os.name"));
     }

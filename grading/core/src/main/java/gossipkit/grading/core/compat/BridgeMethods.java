@@ -33,7 +33,7 @@ import org.objectweb.asm.tree.MethodNode;
  * differ, such as {@code Collection} for {@code List}. A stub here is a reference class without code.
  */
 final class BridgeMethods {
-    private static final List<Class<?>> NUMBERS =
+    private static final List<Class<?>> WIDENING_ORDER =
             List.of(byte.class, short.class, int.class, long.class, float.class, double.class);
 
     private final ClassLoader loader;
@@ -61,7 +61,7 @@ final class BridgeMethods {
                                 !signatures(owner).contains(wanted.name + wanted.desc) && isCalled(wanted, tests))
                         .forEach(wanted -> target(stub, wanted)
                                 .filter(target -> !target.getDescriptor().equals(wanted.desc))
-                                .ifPresent(target -> write(owner, wanted, target))));
+                                .ifPresent(target -> writeBridge(owner, wanted, target))));
     }
 
     private static byte[] withoutCode(byte[] classFile) {
@@ -89,17 +89,19 @@ final class BridgeMethods {
         try {
             MethodType type = MethodType.fromMethodDescriptorString(wanted.desc, loader);
             List<Executable> named = members(loader.loadClass(stub.name.replace('/', '.')))
-                    .filter(one -> describe(one).getName().equals(wanted.name))
+                    .filter(one -> asAsmMethod(one).getName().equals(wanted.name))
                     .filter(one -> Modifier.isStatic(one.getModifiers()) == Modifier.isStatic(wanted.access))
                     .filter(one -> !Modifier.isPrivate(one.getModifiers()))
                     .sorted(Comparator.comparing(Executable::toString))
                     .toList();
-            Stream<Executable> same =
-                    named.stream().filter(one -> describe(one).getDescriptor().equals(wanted.desc));
+            Stream<Executable> same = named.stream()
+                    .filter(one -> asAsmMethod(one).getDescriptor().equals(wanted.desc));
             Stream<Executable> converting = named.stream()
                     .filter(one -> fits(
-                            type, one, signatures(stub).contains(describe(one).toString())));
-            return Stream.concat(same, converting).findFirst().map(BridgeMethods::describe);
+                            type,
+                            one,
+                            signatures(stub).contains(asAsmMethod(one).toString())));
+            return Stream.concat(same, converting).findFirst().map(BridgeMethods::asAsmMethod);
         } catch (ClassNotFoundException | TypeNotPresentException | LinkageError missingClass) {
             // No bridge can help. The tests that need the class fail, and name it.
             return Optional.empty();
@@ -114,13 +116,13 @@ final class BridgeMethods {
                 .flatMap(Stream::of);
     }
 
-    private static Method describe(Executable member) {
+    private static Method asAsmMethod(Executable member) {
         return member instanceof Constructor<?> constructor
                 ? Method.getMethod(constructor)
                 : Method.getMethod((java.lang.reflect.Method) member);
     }
 
-    /** Only the submission's own code is a target: the gate has not seen a call of an inherited method of the JDK. */
+    /** Only the submission's own code is a target: a bridge to an inherited JDK method would bypass the gate. */
     private static boolean fits(MethodType wanted, Executable found, boolean isOtherOverload) {
         Class<?>[] parameters = found.getParameterTypes();
         Class<?> result = found instanceof java.lang.reflect.Method method ? method.getReturnType() : void.class;
@@ -136,10 +138,10 @@ final class BridgeMethods {
         MethodType boxed = MethodType.methodType(to, from).wrap();
         return boxed.returnType().isAssignableFrom(boxed.parameterType(0))
                 || from.isAssignableFrom(to)
-                || NUMBERS.contains(from) && NUMBERS.indexOf(from) < NUMBERS.indexOf(to);
+                || WIDENING_ORDER.contains(from) && WIDENING_ORDER.indexOf(from) < WIDENING_ORDER.indexOf(to);
     }
 
-    private static void write(ClassNode owner, MethodNode wanted, Method target) {
+    private static void writeBridge(ClassNode owner, MethodNode wanted, Method target) {
         int access = wanted.access & Opcodes.ACC_STATIC | Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC;
         GeneratorAdapter code = new GeneratorAdapter(access, new Method(wanted.name, wanted.desc), null, null, owner);
         boolean isInterface = Modifier.isInterface(owner.access);

@@ -87,6 +87,9 @@ public final class LegacyImportReader {
         return sources;
     }
 
+    /**
+     * The outline that 1.2.0 and 1.3.0 implied. Its flags are: converted, assertions, includeDisabled, isolateTests.
+     */
     private ProjectOutline outline(Collection<String> api) {
         String target = imported.find("runsIn")
                 .map(CardNode::text)

@@ -36,6 +36,7 @@ public final class OldLimits implements Strictness {
                     new Subjects().compile(new SubjectSources("the reference", lab, reference)), Optional.of(process));
             List<Usage> used = new ArrayList<>();
             for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
+                // Run with seed 1, and with 0 tries to shrink a failure.
                 CheckAnswer answer =
                         new TestClassRun(check, subject, process, 1, CallLimits.times(lab.limitFactor())).answer(0);
                 if (answer.ending().kind().isCutOff()) {

@@ -28,8 +28,9 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Gives a failed test of an {@link LegacyImportReader} a second run. Release 1.3.0 compiled tests against the reference's
- * declarations, and 1.4.0 against the submission. Each accepts correct code that the other refuses, so either counts.
+ * Gives a failed test a second run, if {@link LegacyImportReader} has converted its lab. Release 1.3.0 compiled tests
+ * against the reference's declarations, and 1.4.0 against the submission. Each way accepts correct code that the other
+ * refuses, so a pass in either counts. A stub is a reference class without code.
  */
 public final class OldLinking implements Rerun {
     private static final Set<Kind> RETRIED = Set.of(Kind.NOT_COMPILED, Kind.FAILED, Kind.CRASHED);

@@ -21,18 +21,19 @@ record BuiltInLabKind(Lab lab) implements LabKind {
     public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
         SortedMap<String, String> files = new TreeMap<>(moved(sources.files()));
         UnusedImports imports = new UnusedImports();
-        CompilerMessages latest = messages;
+        CompilerMessages latestMessages = messages;
+        // Compile again for as long as there are imports with errors to remove.
         while (true) {
             try {
-                return compileOnce(javac, new SubjectSources(sources.name(), lab, files), latest)
+                return compileOnce(javac, new SubjectSources(sources.name(), lab, files), latestMessages)
                         .withRemarks(imports.remarks());
             } catch (Ungradable why) {
-                if (!imports.removeFrom(files, latest)) {
-                    imports.correct(messages, latest);
+                if (!imports.removeFrom(files, latestMessages)) {
+                    imports.correct(messages, latestMessages);
                     throw why;
                 }
             }
-            latest = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+            latestMessages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
         }
     }
 

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
  */
 public final class CompileErrorPruner {
 
-    /** One cut can cause the next error. After so many rounds, a file with an error is removed whole. */
-    private static final int ROUNDS_BY_MEMBER = 6;
+    /** One cut can cause the next error. After this many rounds, a file with an error is removed whole. */
+    private static final int MEMBER_CUT_ROUNDS_MAX = 6;
 
     private static final int REASON_CHARS_MAX = 500;
     private static final Span WHOLE_FILE = new Span(0, Integer.MAX_VALUE);
@@ -55,7 +55,7 @@ public final class CompileErrorPruner {
         return new CompileErrorPruner(files, false, reasons);
     }
 
-    /** For an instructor's tests. No cut may weaken a test, so removing an implicit member removes its class too. */
+    /** For an instructor's tests. No cut may weaken a test, so removing a fixture removes its class too. */
     public static CompileErrorPruner ofChecks(SortedMap<String, String> files, Function<Located, String> reasons) {
         return new CompileErrorPruner(files, true, reasons);
     }
@@ -79,7 +79,6 @@ public final class CompileErrorPruner {
         return members.without(names);
     }
 
-    /** The remaining sources, by path. */
     public SortedMap<String, String> files() {
         return files;
     }
@@ -120,7 +119,7 @@ public final class CompileErrorPruner {
         SourceText file = errors.get(0).source();
         SourceMembers members = new SourceMembers(file);
         StringBuilder text = new StringBuilder(file.getCharContent(true));
-        List<Located> left = ofChecks ? errors : blankUnknownLabels(text, errors, members);
+        List<Located> left = ofChecks ? errors : blankUnknownAnnotations(text, errors, members);
         // Cut from the end, so that the positions of earlier members stay valid.
         SortedMap<Member, Located> broken = new TreeMap<>(
                 Comparator.comparingInt((Member member) -> member.span().start())
@@ -129,16 +128,16 @@ public final class CompileErrorPruner {
             Optional<Member> member = members.around(error.position())
                     .filter(one -> !ofChecks
                             || !one.isImplicit()
-                            || bodyWith(error, one, text).isPresent())
+                            || trappableBody(error, one, text).isPresent())
                     .reduce((outer, inner) -> inner);
-            if (rounds > ROUNDS_BY_MEMBER || member.isEmpty()) {
+            if (rounds > MEMBER_CUT_ROUNDS_MAX || member.isEmpty()) {
                 removeFile(file, error.line(), Verdict.NOT_COMPILED, reason.apply(error));
                 return;
             }
             broken.putIfAbsent(member.get(), error);
         }
         broken.forEach((member, error) -> {
-            if (broken.keySet().stream().noneMatch(outer -> isAround(outer, member))) {
+            if (broken.keySet().stream().noneMatch(outer -> encloses(outer, member))) {
                 cut(text, member, error, reason.apply(error), members);
             }
         });
@@ -146,36 +145,39 @@ public final class CompileErrorPruner {
     }
 
     /** Blanks annotations such as {@code @NotNull} from libraries that the kit lacks. Returns the other errors. */
-    private static List<Located> blankUnknownLabels(StringBuilder text, List<Located> errors, SourceMembers members) {
+    private static List<Located> blankUnknownAnnotations(
+            StringBuilder text, List<Located> errors, SourceMembers members) {
         List<Integer> unknown = errors.stream()
                 .filter(error -> error.unknownName().isPresent())
                 .map(Located::position)
                 .toList();
         List<Located> left = new ArrayList<>(errors);
         if (!unknown.isEmpty()) {
-            members.labels().forEach((name, label) -> {
+            members.inertAnnotations().forEach((name, annotation) -> {
                 if (unknown.stream().anyMatch(name::contains)) {
-                    String blanks = text.substring(label.start(), label.end()).replaceAll("[^\n]", " ");
-                    text.replace(label.start(), label.end(), blanks);
-                    left.removeIf(error -> label.contains(error.position()));
+                    String blanks =
+                            text.substring(annotation.start(), annotation.end()).replaceAll("[^\n]", " ");
+                    text.replace(annotation.start(), annotation.end(), blanks);
+                    left.removeIf(error -> annotation.contains(error.position()));
                 }
             });
         }
         return left;
     }
 
-    private static boolean isAround(Member outer, Member inner) {
+    private static boolean encloses(Member outer, Member inner) {
         return !outer.equals(inner) && outer.span().contains(inner.span().start());
     }
 
-    private Optional<Span> bodyWith(Located error, Member member, StringBuilder text) {
+    /** The member's body, if it contains the error and is not a trap already. */
+    private Optional<Span> trappableBody(Located error, Member member, StringBuilder text) {
         return member.body()
                 .filter(span -> span.contains(error.position()))
                 .filter(span -> !text.substring(span.start(), span.end()).contains(throwTrap));
     }
 
     private void cut(StringBuilder text, Member member, Located error, String reason, SourceMembers members) {
-        Optional<Span> body = bodyWith(error, member, text);
+        Optional<Span> body = trappableBody(error, member, text);
         Span span = body.orElse(member.span());
         String before = new Span(span.start(), error.position()).lineEndsIn(text);
         String after = new Span(error.position(), span.end()).lineEndsIn(text);
@@ -187,16 +189,16 @@ public final class CompileErrorPruner {
         text.replace(span.start(), span.end(), before + after);
         if (!member.isImport()) {
             removed.put(member.name(), reason);
-            note(members.testsIn(span), error.source(), error.line(), Verdict.NOT_COMPILED, reason);
+            recordLeftOut(members.testsIn(span), error.source(), error.line(), Verdict.NOT_COMPILED, reason);
         }
     }
 
     void removeFile(SourceText file, int line, Verdict cause, String reason) {
         SourceOutline.of(files.remove(file.fileName())).qualifiedTypes().forEach(type -> removed.put(type, reason));
-        note(new SourceMembers(file).testsIn(WHOLE_FILE), file, line, cause, reason);
+        recordLeftOut(new SourceMembers(file).testsIn(WHOLE_FILE), file, line, cause, reason);
     }
 
-    private void note(List<String> tests, SourceText file, int line, Verdict cause, String reason) {
+    private void recordLeftOut(List<String> tests, SourceText file, int line, Verdict cause, String reason) {
         if (tests.isEmpty()) {
             leftOut.add(new UngradedCode(Optional.empty(), file.fileName(), line, cause, reason));
         }

@@ -23,7 +23,7 @@ public record DefaultPackage(SortedMap<String, String> files, List<String> remar
     public static DefaultPackage move(Lab lab, SortedMap<String, String> texts) {
 
         String target = SubjectPackage.ofLearners(lab);
-        String line = "package " + target + ";";
+        String packageLine = "package " + target + ";";
         Set<String> declared = new HashSet<>();
         texts.values().forEach(text -> declared.addAll(SourceOutline.of(text).qualifiedTypes()));
         DefaultPackage moved = new DefaultPackage(new TreeMap<>(texts), new ArrayList<>());
@@ -31,9 +31,9 @@ public record DefaultPackage(SortedMap<String, String> files, List<String> remar
             SourceOutline outline = SourceOutline.of(text);
             if (outline.packageName().isEmpty()
                     && outline.types().stream().noneMatch(type -> declared.contains(target + "." + type))) {
-                moved.files.put(name, line + " " + text);
+                moved.files.put(name, packageLine + " " + text);
                 moved.remarks.add(Harmless.line(name, Harmless.CHARS_MAX)
-                        + " has no package line. The kit read it as if it began with \"" + line + "\"");
+                        + " has no package line. The kit read it as if it began with \"" + packageLine + "\"");
             }
         });
         return moved;

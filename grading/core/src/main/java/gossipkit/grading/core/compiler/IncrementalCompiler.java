@@ -54,13 +54,13 @@ public final class IncrementalCompiler {
         SortedMap<String, byte[]> outdated = classesIn(changed.keySet());
         classes.keySet().removeAll(outdated.keySet());
         try {
-            SortedMap<String, byte[]> fresh = javac.compile(
+            SortedMap<String, byte[]> recompiled = javac.compile(
                     new SubjectSources(edited.name(), edited.lab(), changed),
                     files -> MemoryFiles.vocabularyOnly(files, edited.lab()).providing(classes),
                     units -> {},
                     new CompilerMessages(SubjectCompiler.AVAILABLE, edited.lab()));
-            classes.putAll(fresh);
-            return declarations(fresh).equals(declarations(outdated))
+            classes.putAll(recompiled);
+            return declarations(recompiled).equals(declarations(outdated))
                     ? Optional.of(new CompiledSubject(edited.name(), edited.lab(), compiled.packageName(), classes))
                     : Optional.empty();
         } catch (Ungradable leftToAWholeCompilation) {

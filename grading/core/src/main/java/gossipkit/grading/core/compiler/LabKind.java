@@ -54,7 +54,7 @@ public interface LabKind {
         return !file.types().isEmpty() && lab().project().outline().given().containsAll(typesOf(file));
     }
 
-    /** Whether a file with the name of the lab's class declares another class, in a package of its own. */
+    /** Whether a file with the name of the lab's class declares an unrelated class of that name, in another package. */
     default boolean isNamesake(SourceOutline file) {
         return false;
     }
@@ -94,11 +94,7 @@ public interface LabKind {
         return new TrustedCompiler(javac).compileInGroups(all);
     }
 
-    /**
-     * The class files of a subject, as javac makes them.
-     *
-     * @param messages gets the errors
-     */
+    /** Compiles a subject without the gate, and writes javac's errors to {@code messages}. */
     CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable;
 
     /** Only finds out whether the subject's own files compile. */

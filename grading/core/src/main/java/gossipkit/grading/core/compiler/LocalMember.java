@@ -8,11 +8,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * Calls one object of a subject in the grader's own process. As in the sandbox, each call sees the member's own static
- * fields, and fails if it has reached forbidden code.
- *
- * @param statics this member's copy of the static fields
- * @param submission the loader of the subject's classes
+ * Calls one object of a subject in the grader's own process. As in the sandbox, each call sees the member's own copy of
+ * the static fields, and fails if it has reached forbidden code.
  */
 public record LocalMember(Object object, Statics statics, SubmissionLoader submission) implements InvocationHandler {
 

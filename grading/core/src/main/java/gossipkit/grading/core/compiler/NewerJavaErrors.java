@@ -9,14 +9,13 @@ import java.util.regex.Pattern;
 
 /** Recognises compile errors that come from using a newer Java than the lab's, even if this JDK lacks that release. */
 final class NewerJavaErrors {
-    /** javac names what it cannot find, and where it has looked. */
-    private static final Pattern MISSING = Pattern.compile(
+    private static final Pattern MISSING_SYMBOL = Pattern.compile(
             "symbol:\\s+\\w+ (?:<.*?>)?(\\w+).*(?:\\s+location: (?:variable \\S+ of type|\\w+) ([\\w.]+))?");
 
     /** String templates were withdrawn, so a later javac does not know that they were a preview. */
     private static final Pattern PREVIEW = Pattern.compile("a preview (feature|API).* SOURCE|SOURCE .*\\bSTR\\.\"");
 
-    private static final List<Construct> KNOWN = Resource.text(NewerJavaErrors.class, "newer-java.txt")
+    private static final List<Construct> NEWER_CONSTRUCTS = Resource.text(NewerJavaErrors.class, "newer-java.txt")
             .lines()
             .filter(line -> !line.isBlank() && !line.startsWith("#"))
             .map(line -> line.split(" ; "))
@@ -38,10 +37,11 @@ final class NewerJavaErrors {
         if (message.matches("(?s)(unnamed classes|implicitly declared classes|compact source).*")) {
             return Optional.of("this file has a method or field outside any class: check the braces");
         }
-        Matcher missing = MISSING.matcher(message);
-        String said = missing.find() ? "missing " + missing.group(1) + " in " + missing.group(2) : message;
-        String error = (said + " SOURCE " + line).replaceAll("\\s+", " ");
-        for (Construct known : KNOWN) {
+        Matcher missing = MISSING_SYMBOL.matcher(message);
+        String shortMessage = missing.find() ? "missing " + missing.group(1) + " in " + missing.group(2) : message;
+        // PREVIEW and the patterns in newer-java.txt match "<message> SOURCE <line of source>".
+        String error = (shortMessage + " SOURCE " + line).replaceAll("\\s+", " ");
+        for (Construct known : NEWER_CONSTRUCTS) {
             Matcher found = known.error().matcher(error);
             if (known.release() > ofLab.number() && found.find()) {
                 String name = known.name().equals("$1") ? found.group(1) : known.name();

@@ -25,24 +25,25 @@ final class TestSources {
     private static final Pattern NOT_VISIBLE = Pattern.compile("cannot find symbol.*|package \\S+ does not exist.*");
 
     private final SubjectSources sources;
-    private final CompileErrorPruner cuts;
+    private final CompileErrorPruner pruner;
     private final TestScope scope;
 
     private TestSources(SubjectSources sources) {
         this.sources = sources;
         LabKind kind = LabKind.of(sources.lab());
         this.scope = kind.testScope();
-        this.cuts = CompileErrorPruner.ofOwnTests(kind.moved(sources.files()), this::reason);
+        this.pruner = CompileErrorPruner.ofOwnTests(kind.moved(sources.files()), this::reason);
     }
 
-    /** The tests without the files that cannot be graded, whether or not they compile. */
+    /** A pruner for the tests, from which the files are already removed that cannot be graded even if they compile. */
     static CompileErrorPruner of(SubjectSources sources) {
         TestSources tests = new TestSources(sources);
-        new TreeMap<>(tests.cuts.files()).forEach((path, text) -> tests.check(new SourceText(path, text)));
-        return tests.cuts;
+        new TreeMap<>(tests.pruner.files())
+                .forEach((path, text) -> tests.removeIfUngradable(new SourceText(path, text)));
+        return tests.pruner;
     }
 
-    private void check(SourceText file) {
+    private void removeIfUngradable(SourceText file) {
         String text = file.getCharContent(true);
         SourceOutline outline = SourceOutline.of(text);
         Matcher junit4 = JUNIT_4.matcher(text);
@@ -53,24 +54,24 @@ final class TestSources {
         if (junit4.find() && !TestLibrary.ofLearners(List.of(sources.lab())).contains(TestLibrary.JUNIT_4)) {
             String reason = "this is JUnit 4, but the kit runs JUnit 5. Import org.junit.jupiter.api.Test and"
                     + " org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before.";
-            cuts.removeFile(
+            pruner.removeFile(
                     file, 1 + new Span(0, junit4.start()).lineEndsIn(text).length(), Verdict.NOT_COMPILED, reason);
-        } else if (!isAccepted(outline.packageName())) {
+        } else if (!isAllowedPackage(outline.packageName())) {
             String wanted = SubjectPackage.ofTests(sources.lab());
             String reason = "the package " + outline.packageName()
                     + " belongs to Java, the kit or a library. Begin the file with \"package " + wanted + ";\"";
-            cuts.removeFile(file, 1, Verdict.NOT_FOUND, reason);
+            pruner.removeFile(file, 1, Verdict.NOT_FOUND, reason);
         } else if (underTest.isPresent()) {
-            cuts.removeFile(
+            pruner.removeFile(
                     file, 1, Verdict.NOT_FOUND, "the file declares " + underTest.get() + ", the class under test.");
         } else if (outline.qualifiedTypes().stream().anyMatch(scope::isOfLibrary)) {
-            cuts.removeFile(
+            pruner.removeFile(
                     file, 1, Verdict.NOT_FOUND, "the file declares a class with the name of a library's. Rename it.");
         }
     }
 
     /** In a reserved package, a test could replace a class that the grader relies on. */
-    private boolean isAccepted(String packageName) {
+    private boolean isAllowedPackage(String packageName) {
         boolean isReserved = packageName.matches("(java|gossipkit)(\\..*)?")
                         && !(packageName + ".").startsWith("gossipkit.exercise.")
                 || TestLibrary.owns(packageName)

@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 public final class TrustedCompiler {
 
     /** javac holds all trees in memory until it has finished. */
-    private static final int CHARS_AT_ONCE = 1_500_000;
+    private static final int CHARS_PER_RUN_MAX = 1_500_000;
 
     private final Javac javac;
 
@@ -43,7 +43,7 @@ public final class TrustedCompiler {
             SubjectSources base = one.base();
             group.add(base);
             chars += base.files().values().stream().mapToInt(String::length).sum();
-            if (chars > CHARS_AT_ONCE || compiled.size() + group.size() == all.size()) {
+            if (chars > CHARS_PER_RUN_MAX || compiled.size() + group.size() == all.size()) {
                 compiled.addAll(compileAtOnce(group));
                 group.clear();
                 chars = 0;

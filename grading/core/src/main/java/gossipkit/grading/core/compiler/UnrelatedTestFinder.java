@@ -29,7 +29,7 @@ final class UnrelatedTestFinder {
 
     private final Map<Code, Set<String>> words = new HashMap<>();
     private final Map<String, List<Code>> byName = new HashMap<>();
-    private final Set<Code> namingLab = new HashSet<>();
+    private final Set<Code> mentioningLabClasses = new HashSet<>();
     private final Map<SourceText, List<Integer>> lineEnds = new HashMap<>();
 
     UnrelatedTestFinder(SubjectSources sources) {
@@ -76,7 +76,7 @@ final class UnrelatedTestFinder {
                     JavaLexer.words(List.of(
                             text.substring(member.span().start(), member.span().end()))));
             if (!Collections.disjoint(namesOfLab, words.get(code))) {
-                namingLab.add(code);
+                mentioningLabClasses.add(code);
             }
             namesLeadingTo(code, fields)
                     .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>())
@@ -98,33 +98,37 @@ final class UnrelatedTestFinder {
     }
 
     /**
-     * The unrelated tests as {@code Class.method}, and the lines that only they need as {@code File.java:17}. Empty if no
-     * test uses the lab's classes: then the report must say what is wrong with them.
+     * The unrelated tests as {@code Class.method}, and the lines that only they need as {@code File.java:17}. Empty if
+     * no test uses the lab's classes: then the report must say what is wrong with them.
      */
     List<String> testsAndPlaces() {
-        Set<Code> usingLab = GraphSearch.leadingTo(namingLab, words.keySet(), this::namedBy);
+        Set<Code> usingLab = GraphSearch.leadingTo(mentioningLabClasses, words.keySet(), this::referencedFrom);
+        // The key is true for the tests that use the lab, and false for the unrelated ones.
         Map<Boolean, List<Code>> tests = words.keySet().stream()
                 .filter(code -> code.member().test().isPresent())
                 .collect(Collectors.partitioningBy(usingLab::contains));
-        Set<SourceText> otherFiles = tests.get(false).stream().map(Code::file).collect(Collectors.toSet());
-        tests.get(true).forEach(test -> otherFiles.remove(test.file()));
-        Set<Code> unrelated = GraphSearch.from(tests.get(false), this::namedBy);
-        words.keySet().stream().filter(code -> otherFiles.contains(code.file())).forEach(unrelated::add);
+        Set<SourceText> whollyUnrelatedFiles =
+                tests.get(false).stream().map(Code::file).collect(Collectors.toSet());
+        tests.get(true).forEach(test -> whollyUnrelatedFiles.remove(test.file()));
+        Set<Code> unrelated = GraphSearch.from(tests.get(false), this::referencedFrom);
+        words.keySet().stream()
+                .filter(code -> whollyUnrelatedFiles.contains(code.file()))
+                .forEach(unrelated::add);
 
-        Set<String> names = unrelated.stream().flatMap(this::namesOf).collect(Collectors.toSet());
-        GraphSearch.from(tests.get(true), this::namedBy).stream()
-                .flatMap(this::namesOf)
+        Set<String> names = unrelated.stream().flatMap(this::testNameAndLines).collect(Collectors.toSet());
+        GraphSearch.from(tests.get(true), this::referencedFrom).stream()
+                .flatMap(this::testNameAndLines)
                 .forEach(names::remove);
         return tests.get(true).isEmpty() ? List.of() : List.copyOf(names);
     }
 
-    private List<Code> namedBy(Code code) {
+    private List<Code> referencedFrom(Code code) {
         return words.get(code).stream()
                 .flatMap(word -> byName.getOrDefault(word, List.of()).stream())
                 .toList();
     }
 
-    private Stream<String> namesOf(Code code) {
+    private Stream<String> testNameAndLines(Code code) {
         String file = code.file().fileName().replaceFirst(".*/", "");
         Stream<String> places = IntStream.rangeClosed(
                         lineOf(code, code.member().span().start()),

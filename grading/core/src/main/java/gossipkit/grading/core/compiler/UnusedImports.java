@@ -23,17 +23,17 @@ public final class UnusedImports {
     private final Set<String> simpleNames = new HashSet<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /** Removes each import with an error from those files, and returns whether there was any. Lines keep their numbers. */
+    /** Blanks each import with an error, and returns whether there was any. Lines keep their numbers. */
     public boolean removeFrom(Map<String, String> files, CompilerMessages messages) {
         int before = remarks.size();
         messages.located().stream()
                 .filter(error -> files.containsKey(error.source().fileName()))
                 .collect(Collectors.groupingBy(Located::source, LinkedHashMap::new, Collectors.toList()))
-                .forEach((source, errors) -> files.put(source.fileName(), withoutRefused(source, errors)));
+                .forEach((source, errors) -> files.put(source.fileName(), withoutBrokenImports(source, errors)));
         return remarks.size() > before;
     }
 
-    private String withoutRefused(SourceText source, List<Located> errors) {
+    private String withoutBrokenImports(SourceText source, List<Located> errors) {
         String text = source.getCharContent(true);
         List<Token> tokens = JavaLexer.scan(text);
         List<String> words = tokens.stream()
@@ -52,7 +52,7 @@ public final class UnusedImports {
                         .findFirst()
                         .ifPresent(error -> {
                             blank(edited, start, end);
-                            note(name, error);
+                            recordRemoval(name, error);
                         });
                 first = last + 1;
             }
@@ -80,7 +80,7 @@ public final class UnusedImports {
         }
     }
 
-    private void note(String name, Located error) {
+    private void recordRemoval(String name, Located error) {
         simpleNames.add(ClassFiles.simpleName(name));
         remarks.add(Harmless.name(error.source().fileName()) + ":" + error.line() + ": the import of "
                 + Harmless.name(name)

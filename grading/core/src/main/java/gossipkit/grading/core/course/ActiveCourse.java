@@ -18,6 +18,7 @@ public final class ActiveCourse {
     public static final String SETTINGS = "gossipkit/course.yaml";
 
     static final String INDEX = "META-INF/gossipkit/course.properties";
+    // The keys of the index, and the prefixes of keys that end with the name of a lab.
     static final String FOLDER = "folder";
     static final String VOCABULARIES = "vocabularies";
     static final String CHECKS = "checks";
@@ -34,7 +35,6 @@ public final class ActiveCourse {
         return path(FOLDER).map(CourseFolder::new);
     }
 
-    /** The text of {@code course.yaml}. */
     public static Optional<String> settings() {
         return text(SETTINGS);
     }
@@ -75,12 +75,11 @@ public final class ActiveCourse {
                 && classes().contains(CodeSources.of(type));
     }
 
-    /** Whether that class of checks is the course's addition to a lab of the kit. */
+    /** Whether the class of checks is the course's addition to a lab of the kit. */
     public static boolean adds(String lab, Class<?> type) {
         return has(type) && !owns(lab);
     }
 
-    /** Whether the lab is one of the course's own. */
     public static boolean owns(String lab) {
         return ENTRIES.containsKey(OWN + lab);
     }

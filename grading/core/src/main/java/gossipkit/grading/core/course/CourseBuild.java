@@ -38,7 +38,7 @@ import org.apache.commons.io.FilenameUtils;
  */
 public final class CourseBuild {
 
-    private static final int DIGITS = 24;
+    private static final int HASH_DIGITS = 24;
 
     private final CourseFolder course;
     private final Path cache;
@@ -86,7 +86,7 @@ public final class CourseBuild {
         new CourseLayout(course, List.of()).requireCourse();
         try {
             CourseBuild build = new CourseBuild(course, UserCache.writable(cache));
-            return List.of(build.settings(build.indexText(), ""));
+            return List.of(build.settingsJar(build.indexText(), ""));
         } catch (IOException e) {
             throw new GraderFault("the course cannot be copied into " + cache + ": " + FileErrors.reason(e), e);
         }
@@ -95,7 +95,7 @@ public final class CourseBuild {
     /** Whether an entry of a class path is a jar that was built from a course. */
     public static boolean isJarOfACourse(Path entry) {
         return String.valueOf(entry.getFileName())
-                .matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course|project)\\.jar");
+                .matches("[0-9a-f]{" + HASH_DIGITS + "}-(exercise|tests|course|project)\\.jar");
     }
 
     private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab, Map<String, BundledLab> bundled)
@@ -107,7 +107,7 @@ public final class CourseBuild {
                 .addPart(sources.hash());
         sources.all()
                 .forEach(source -> key.addPart(releaseOfLab.apply(source.lab()).name()));
-        String stem = key.hex().substring(0, DIGITS);
+        String stem = key.hex().substring(0, HASH_DIGITS);
         Path vocabularies = cache.resolve(stem + "-exercise.jar");
         if (!Files.exists(vocabularies)) {
             write(
@@ -127,9 +127,9 @@ public final class CourseBuild {
         }
         List<Path> jars = new ArrayList<>(List.of(vocabularies, checks));
         for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
-            jars.add(bundle(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
+            jars.add(importedLabJar(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
         }
-        jars.add(settings(index(sources, vocabularies, checks), TextFile.read(course.settings())));
+        jars.add(settingsJar(index(sources, vocabularies, checks), TextFile.read(course.settings())));
         return jars;
     }
 
@@ -148,7 +148,7 @@ public final class CourseBuild {
         }
     }
 
-    /** A handout has no hidden checks, and maybe no other lab. Class files omit some uses, so this asks javac. */
+    /** A handout has no hidden checks, and maybe no other lab. Only javac sees every use, so this recompiles. */
     private static void requireSelfContained(
             String lab, CourseSources sources, Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {
         List<Source> visible = sources.checks().stream()
@@ -167,7 +167,7 @@ public final class CourseBuild {
         }
     }
 
-    private Path bundle(String id, BundledLab lab, Kit kit, JavaRelease release) throws IOException {
+    private Path importedLabJar(String id, BundledLab lab, Kit kit, JavaRelease release) throws IOException {
         String hash = lab.hash(true);
         String stem = new Sha256()
                 .addPart(kit.hash())
@@ -175,7 +175,7 @@ public final class CourseBuild {
                 .addPart(lab.card())
                 .addPart(hash)
                 .hex()
-                .substring(0, DIGITS);
+                .substring(0, HASH_DIGITS);
         Path jar = cache.resolve(stem + "-project.jar");
         if (!Files.exists(jar)) {
             write(jar, lab.build(release));
@@ -184,21 +184,21 @@ public final class CourseBuild {
         index.setProperty(ActiveCourse.hashKey(id, false), lab.hash(false));
         if (course.isProject(id)) {
             index.setProperty(
-                    ActiveCourse.REFERENCE + id, copyOf(lab.reference()).toString());
+                    ActiveCourse.REFERENCE + id, cachedFolderOf(lab.reference()).toString());
         }
         return jar;
     }
 
     /** In a project, the reference lies among other files. Mutants and PIT need it in a folder of its own. */
-    private Path copyOf(SortedMap<String, String> reference) throws IOException {
-        Path folder = cache.resolve(SourceNormalizer.hash(reference).substring(0, DIGITS) + "-reference");
+    private Path cachedFolderOf(SortedMap<String, String> reference) throws IOException {
+        Path folder = cache.resolve(SourceNormalizer.hash(reference).substring(0, HASH_DIGITS) + "-reference");
         if (!Files.exists(folder)) {
             Map<String, byte[]> files = new TreeMap<>();
             reference.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
             try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(cache, "unfinished"))) {
-                Path secret = Files.createTempDirectory(unfinished.path(), "reference");
-                CodeSources.write(files, secret);
-                Files.move(secret, folder, StandardCopyOption.ATOMIC_MOVE);
+                Path privateFolder = Files.createTempDirectory(unfinished.path(), "reference");
+                CodeSources.write(files, privateFolder);
+                Files.move(privateFolder, folder, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 // Another command may have been quicker.
                 if (!Files.exists(folder)) {
@@ -231,8 +231,8 @@ public final class CourseBuild {
         return String.join("\n", text.toString().lines().skip(1).sorted().toList());
     }
 
-    private Path settings(String index, String settings) throws IOException {
-        String stem = new Sha256().addPart(index).addPart(settings).hex().substring(0, DIGITS);
+    private Path settingsJar(String index, String settings) throws IOException {
+        String stem = new Sha256().addPart(index).addPart(settings).hex().substring(0, HASH_DIGITS);
         Path jar = cache.resolve(stem + "-course.jar");
         if (!Files.exists(jar)) {
             write(

@@ -84,7 +84,7 @@ final class CourseCompiler {
         }
         List<Diagnostic<? extends JavaFileObject>> errors = errorsIn(messages);
         List<Unit> rewritten =
-                units.stream().map(unit -> unit.withoutOldForms(errors)).toList();
+                units.stream().map(unit -> unit.withLegacyApiRewritten(errors)).toList();
         if (rewritten.equals(units)) {
             requireNoError(messages);
         } else {
@@ -144,8 +144,8 @@ final class CourseCompiler {
             this.source = source;
         }
 
-        /** A copy with each {@link LegacyApiRewrite} replaced that the errors point at; this unit if there is none. */
-        Unit withoutOldForms(List<Diagnostic<? extends JavaFileObject>> errors) {
+        /** Applies {@link LegacyApiRewrite} where the errors point. Returns this unit if that changes nothing. */
+        Unit withLegacyApiRewritten(List<Diagnostic<? extends JavaFileObject>> errors) {
             String text = LegacyApiRewrite.replaceAll(
                     source.text(),
                     errors.stream().filter(error -> error.getSource() == this).toList());

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /**
  * The paths in a course folder. It holds all that an instructor adds or changes, and survives an upgrade of the kit.
- *
- * @param root the folder with {@code course.yaml} in it
  */
 public record CourseFolder(Path root) {
 
@@ -30,7 +28,7 @@ public record CourseFolder(Path root) {
     private static final Pattern LEFTOVER =
             Pattern.compile("[.#].*|.*~|.*\\.iml|__MACOSX|Thumbs\\.db|desktop\\.ini", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern NOTES =
+    private static final Pattern README_OR_LICENSE =
             Pattern.compile("(README|LICENSE)(\\.(?!java|diff).*)?", Pattern.CASE_INSENSITIVE);
 
     public Path settings() {
@@ -78,7 +76,7 @@ public record CourseFolder(Path root) {
                 .anyMatch(Files::exists);
     }
 
-    /** The folder with the diffs of an own lab. */
+    /** The folder with the mutant diffs of one of the course's own labs. */
     public Path diffsOf(String lab) {
         return labs().resolve(
                         lab + "/mutants" + (isProject(lab) ? "" : "/src/main/resources/gossipkit/mutants/" + lab));
@@ -94,13 +92,13 @@ public record CourseFolder(Path root) {
                 .orElse(card(lab));
     }
 
+    /** The lab's {@code lab.yaml}. */
     public Path card(String lab) {
         return isProject(lab)
                 ? labs().resolve(lab + "/lab.yaml")
                 : labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }
 
-    /** The names of the course's own labs, sorted. */
     public List<String> ownLabs() {
         return labsIn(labs());
     }
@@ -153,7 +151,9 @@ public record CourseFolder(Path root) {
     /** The {@link #entries} of a folder, without README and LICENSE files. */
     public static List<Path> withoutNotes(Path folder) {
         return entries(folder).stream()
-                .filter(entry -> !NOTES.matcher(entry.getFileName().toString()).matches())
+                .filter(entry -> !README_OR_LICENSE
+                        .matcher(entry.getFileName().toString())
+                        .matches())
                 .toList();
     }
 

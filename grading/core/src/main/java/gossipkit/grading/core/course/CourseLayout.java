@@ -13,7 +13,7 @@ import javax.lang.model.SourceVersion;
 /** Validates a course folder. It refuses files that the kit would ignore, such as a misplaced hidden check. */
 public final class CourseLayout {
 
-    private static final List<String> TOP =
+    private static final List<String> TOP_LEVEL_NAMES =
             List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs");
 
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
@@ -23,17 +23,17 @@ public final class CourseLayout {
             "drafts exercise grading mutants net protocol purity sim simulation solution story tests viva".split(" "));
 
     private final CourseFolder course;
-    private final List<String> ofKit;
+    private final List<String> kitLabs;
 
-    CourseLayout(CourseFolder course, List<String> ofKit) {
+    CourseLayout(CourseFolder course, List<String> kitLabs) {
         this.course = course;
-        this.ofKit = ofKit;
+        this.kitLabs = kitLabs;
     }
 
     /** @throws UsageError for the first file or folder that is out of place */
     void check() {
         requireCourse();
-        requireOnly(course.root(), TOP);
+        requireOnly(course.root(), TOP_LEVEL_NAMES);
         foldersIn(course.labs(), "labs/NAME").forEach(this::checkOwnLab);
         checkByLab(course.checks(), ".java", "a hidden check");
         course.ownLabs().forEach(this::refuseVisibleChecks);
@@ -69,21 +69,21 @@ public final class CourseLayout {
         }
     }
 
-    private static List<Path> foldersIn(Path parent, String shape) {
+    private static List<Path> foldersIn(Path parent, String expectedPath) {
         if (Files.exists(parent) && !Files.isDirectory(parent)) {
             throw new UsageError(parent + " must be a folder");
         }
         List<Path> folders = CourseFolder.withoutNotes(parent);
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
-                throw new UsageError(folder + ": move it into the folder of its lab, " + shape);
+                throw new UsageError(folder + ": move it into the folder of its lab, " + expectedPath);
             }
         }
         return folders;
     }
 
     private void checkByLab(Path parent, String extension, String what) {
-        List<String> labs = new ArrayList<>(ofKit);
+        List<String> labs = new ArrayList<>(kitLabs);
         labs.addAll(course.ownLabs());
         for (Path lab : foldersIn(parent, nameOf(parent) + "/LAB")) {
             if (lab.equals(course.drafts())) {
@@ -117,7 +117,7 @@ public final class CourseLayout {
         if (!LAB_NAME.matcher(lab).matches() || SourceVersion.isKeyword(lab)) {
             throw new UsageError(folder + ": the name of a lab has only the letters a to z, and is no keyword of Java");
         }
-        if (ofKit.contains(lab) || SHARED.contains(lab)) {
+        if (kitLabs.contains(lab) || SHARED.contains(lab)) {
             throw new UsageError(folder + ": the kit uses the name " + lab + " itself. Give your lab another name");
         }
         requireOnly(folder, course.namesIn(lab));

@@ -31,9 +31,7 @@ final class CourseSources {
     /**
      * A Java source or a resource.
      *
-     * @param lab the lab that it belongs to
      * @param name its path in a jar
-     * @param file its path on disk
      * @param content Java and YAML files are in UTF-8, with Unix line ends
      */
     record Source(String lab, String name, Path file, byte[] content) {
@@ -141,9 +139,10 @@ final class CourseSources {
         return all().stream().anyMatch(shared) ? Optional.of(hashWithUsed(shared)) : Optional.empty();
     }
 
-    private String hashWithUsed(Predicate<Source> first) {
+    /** Hashes the selected files, and all files in the lab packages that they name, directly or indirectly. */
+    private String hashWithUsed(Predicate<Source> isStart) {
         Map<String, byte[]> used = new TreeMap<>();
-        List<Source> added = all().stream().filter(first).toList();
+        List<Source> added = all().stream().filter(isStart).toList();
         while (!added.isEmpty()) {
             added.forEach(one -> used.put(one.name(), one.content()));
             Set<String> named =

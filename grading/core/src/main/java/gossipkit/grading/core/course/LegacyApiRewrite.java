@@ -13,6 +13,7 @@ import javax.tools.Diagnostic;
  * possible. Only javac knows the types, so code is rewritten only where it causes an error. Lines keep their numbers.
  */
 enum LegacyApiRewrite {
+    // Each has a pattern for javac's message, a pattern for the old code, and the replacement.
     NEW_MOVE(LegacyApiRewrite.MOVE + " is abstract", "^new(\\s+[\\w.]*Move)\\b", "$1.of"),
     MOVE_CONSTRUCTOR(LegacyApiRewrite.MOVE + " is abstract", "^([\\w.]*Move\\s*::\\s*)new\\b", "$1of"),
     PAYLOAD_NUMBER("(?s)method payload\\(.*" + LegacyApiRewrite.MOVE, "\\bpayload$", "payloadNumber"),

@@ -36,8 +36,8 @@ final class BeliefReader {
     private final List<Change> changes = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
 
-    /** What each member that is running believes at the end. */
-    private final Map<String, Map<String, String>> last = new TreeMap<>(Names.BY_NAME);
+    /** The latest beliefs of each running member. */
+    private final Map<String, Map<String, String>> latest = new TreeMap<>(Names.BY_NAME);
 
     /** @param beliefs empty if they are not known */
     private record Change(long at, String member, Optional<Map<String, String>> beliefs, boolean down) {}
@@ -50,44 +50,45 @@ final class BeliefReader {
             membersAndKeys.add(call.member());
             call.state().ifPresent(state -> membersAndKeys.addAll(state.after().keySet()));
         }
-        List<String> told = story.events().stream()
+        List<String> changedKeys = story.events().stream()
                 .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
                 .toList();
         // A change to a member or a key is not a delivery. If the run's start was not recorded, deliveries are missing.
-        boolean delivers =
-                story.earlier() == 0 && !told.isEmpty() && told.stream().noneMatch(membersAndKeys::contains);
-        readEvents(calls, delivers);
+        boolean showsDeliveries = story.earlier() == 0
+                && !changedKeys.isEmpty()
+                && changedKeys.stream().noneMatch(membersAndKeys::contains);
+        readEvents(calls, showsDeliveries);
     }
 
-    private void readEvents(Map<Integer, StoryCallMatcher.Call> calls, boolean delivers) {
+    private void readEvents(Map<Integer, StoryCallMatcher.Call> calls, boolean showsDeliveries) {
         // Deliveries to the application survive a restart.
         Map<String, Map<String, String>> delivered = new HashMap<>();
         for (int index = 0; index < story.events().size(); index++) {
             Event event = story.events().get(index);
             StoryCallMatcher.Call call = calls.get(index);
-            if (call != null && delivers && !last.containsKey(call.member())) {
-                believe(event.at(), call.member(), delivered.getOrDefault(call.member(), Map.of()));
-            } else if (call != null && !delivers) {
+            if (call != null && showsDeliveries && !latest.containsKey(call.member())) {
+                recordBeliefs(event.at(), call.member(), delivered.getOrDefault(call.member(), Map.of()));
+            } else if (call != null && !showsDeliveries) {
                 call.state()
                         .ifPresentOrElse(
-                                state -> believe(event.at(), call.member(), state.after()),
-                                () -> forget(event.at(), call.member(), false));
+                                state -> recordBeliefs(event.at(), call.member(), state.after()),
+                                () -> clearBeliefs(event.at(), call.member(), false));
             }
-            if (delivers && event instanceof Event.Changed changed) {
+            if (showsDeliveries && event instanceof Event.Changed changed) {
                 Map<String, String> all = new HashMap<>(delivered.getOrDefault(changed.member(), Map.of()));
                 all.merge(
                         changed.about(),
                         changed.change(),
                         (one, other) -> Harmless.part(one + ", " + other, CHARS_MAX));
                 delivered.put(changed.member(), all);
-                believe(event.at(), changed.member(), all);
+                recordBeliefs(event.at(), changed.member(), all);
             }
             readFault(event);
         }
     }
 
-    private void believe(long at, String member, Map<String, String> beliefs) {
-        if (!beliefs.equals(last.put(member, beliefs))) {
+    private void recordBeliefs(long at, String member, Map<String, String> beliefs) {
+        if (!beliefs.equals(latest.put(member, beliefs))) {
             changes.add(new Change(at, member, Optional.of(beliefs), false));
         }
     }
@@ -95,20 +96,22 @@ final class BeliefReader {
     private void readFault(Event event) {
         if (event instanceof Event.Crashed crashed) {
             faults.add(new Fault(event.at(), safe(crashed.member()), "crashed"));
-            forget(event.at(), crashed.member(), true);
+            clearBeliefs(event.at(), crashed.member(), true);
         } else if (event instanceof Event.Noted noted) {
             faults.add(new Fault(event.at(), safe(noted.member().orElse("")), safe(noted.what())));
-            noted.member().filter(member -> noted.restarts()).ifPresent(member -> forget(event.at(), member, false));
+            noted.member()
+                    .filter(member -> noted.restarts())
+                    .ifPresent(member -> clearBeliefs(event.at(), member, false));
         }
     }
 
-    private void forget(long at, String member, boolean down) {
-        last.remove(member);
+    private void clearBeliefs(long at, String member, boolean down) {
+        latest.remove(member);
         changes.add(new Change(at, member, Optional.empty(), down));
     }
 
     Optional<BeliefChart> read(Optional<String> about) {
-        if (last.isEmpty()) {
+        if (latest.isEmpty()) {
             return Optional.empty();
         }
         List<String> topics = topics(about);
@@ -124,9 +127,9 @@ final class BeliefReader {
                 .toList();
         int earlier = Math.max(0, faults.size() - FAULTS_MAX);
         List<String> leftOut = Stream.of(
-                        count("more members", members.size() - lanes.size()),
-                        count("earlier faults", earlier),
-                        count(
+                        countLine("more members", members.size() - lanes.size()),
+                        countLine("earlier faults", earlier),
+                        countLine(
                                 "lost messages",
                                 story.events().stream()
                                         .filter(Event.Lost.class::isInstance)
@@ -145,13 +148,13 @@ final class BeliefReader {
                 leftOut));
     }
 
-    private static Optional<String> count(String what, long count) {
+    private static Optional<String> countLine(String what, long count) {
         return count == 0 ? Optional.empty() : Optional.of(what + ": " + count);
     }
 
     /** The member that the failure is about, or else a few keys on which the members disagree at the end. */
     private List<String> topics(Optional<String> about) {
-        List<String> names = last.values().stream()
+        List<String> names = latest.values().stream()
                 .flatMap(beliefs -> beliefs.keySet().stream())
                 .distinct()
                 .sorted(Names.BY_NAME)
@@ -159,7 +162,7 @@ final class BeliefReader {
         return about.filter(names::contains)
                 .map(List::of)
                 .orElseGet(() -> names.stream()
-                        .filter(name -> last.values().stream()
+                        .filter(name -> latest.values().stream()
                                         .map(beliefs -> beliefs.get(name))
                                         .distinct()
                                         .count()
@@ -172,7 +175,7 @@ final class BeliefReader {
     private List<String> legend(List<String> topics) {
         List<Change> newestFirst = new ArrayList<>(changes);
         Collections.reverse(newestFirst);
-        return Stream.concat(last.values().stream(), newestFirst.stream().flatMap(change -> change.beliefs().stream()))
+        return Stream.concat(latest.values().stream(), newestFirst.stream().flatMap(one -> one.beliefs().stream()))
                 .map(beliefs -> text(beliefs, topics))
                 .distinct()
                 .limit(LEGEND_MAX)

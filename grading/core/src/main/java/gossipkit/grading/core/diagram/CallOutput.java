@@ -44,13 +44,13 @@ public record CallOutput(Moment moment, Optional<String> member, String call, St
 
     /** The output's lines, placed after the rows that began before the call ended. The first line names the call. */
     List<PrintedLine> lines(Story story, List<Row> rows) {
-        int before =
+        int rowsBefore =
                 (int) rows.stream().filter(row -> row.event() < moment.events()).count();
-        String head = call + memberIn(story).map(name -> " of " + name).orElse("") + " printed: ";
+        String prefix = call + memberIn(story).map(name -> " of " + name).orElse("") + " printed: ";
         List<PrintedLine> lines = new ArrayList<>();
         for (String line : text.lines().filter(one -> !one.isBlank()).toList()) {
             String shown = Harmless.part(line.replace("\t", "    ").stripTrailing(), LINE_CHARS_MAX);
-            lines.add(new PrintedLine(before, moment.at(), (lines.isEmpty() ? head : "  ") + shown));
+            lines.add(new PrintedLine(rowsBefore, moment.at(), (lines.isEmpty() ? prefix : "  ") + shown));
         }
         return lines;
     }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * The details of the subject's call that starts at one row of a sequence diagram. All text is safe to print.
  *
  * @param number see {@link RecordedCall#number}
- * @param timers the timers that it sets, and when the one that fires was set; empty if there are none
- * @param setBy the number of the call that has set the timer that fires
+ * @param timers a text about the timers that the call sets or handles; empty if there are none
+ * @param setBy the number of the call that set the timer which this call handles
  * @param held the member's state after the call, changed entries first; empty if it is unknown
  * @param moreHeld how many entries are left out
  */
@@ -21,11 +21,7 @@ public record DiagramCall(
     private static final int ENTRIES_MAX = 12;
     private static final String NOTHING = "-";
 
-    /**
-     * One entry of a member's state.
-     *
-     * @param before its earlier value, if the call has changed it
-     */
+    /** One entry of a member's state. {@code before} is its earlier value, if the call has changed it. */
     public record Entry(String name, String value, Optional<String> before) {}
 
     static DiagramCall of(StoryCallMatcher.Call call) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * One call of the subject, recorded while a run is replayed for its diagram. Its texts are not yet safe to print.
  *
- * @param number as diagrams show it. Queries count only where the diagram has a line for every call
+ * @param number its number in a diagram. Read-only calls (queries) count only if the diagram shows every call
  * @param ordinal its place among all calls that the check makes, from 1, with constructors and queries
  * @param moment its position among the run's events
  * @param object the id of the called object within the run

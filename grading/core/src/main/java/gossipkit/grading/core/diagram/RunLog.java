@@ -46,9 +46,9 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
 
     private static Line step(String unit, Row row, boolean last) {
         // With the acting member as the only column, a row describes each message in words instead of an arrow.
-        String said = ShortHashes.in(row.text(row.member().stream().toList()));
+        String description = ShortHashes.in(row.text(row.member().stream().toList()));
         String text = Diagram.numbered(
-                        unit, row.begins().map(StoryCallMatcher.Call::number), Row.joined(said, row.timers()))
+                        unit, row.begins().map(StoryCallMatcher.Call::number), Row.joined(description, row.timers()))
                 .stripTrailing();
         return new Line(row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, last);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class StoryCallMatcher {
 
     private final List<Event> events;
-    private final Map<Long, Integer> sendEvents = new HashMap<>();
+    private final Map<Long, Integer> sendIndexByMessage = new HashMap<>();
     private final Map<Integer, Call> byEvent = new TreeMap<>();
     private final Map<TimerKey, List<Pending>> pending = new HashMap<>();
 
@@ -45,7 +45,7 @@ final class StoryCallMatcher {
         events = story.events();
         for (int index = 0; index < events.size(); index++) {
             if (events.get(index) instanceof Event.Sent sent) {
-                sendEvents.put(sent.number(), index);
+                sendIndexByMessage.put(sent.number(), index);
             }
         }
     }
@@ -77,10 +77,10 @@ final class StoryCallMatcher {
                                     && call.method().equals(first.method()))
                             .toList());
         } else if (event instanceof Event.Sent sent) {
-            // This kind of story logs a delivery only after the call has returned.
+            // Some stories log a message only after its receiver has returned, so the last call is the delivery.
             sent.to().ifPresent(member -> add(index, member, List.of(calls.get(calls.size() - 1))));
-        } else if (event instanceof Event.Arrived arrived && sendEvents.containsKey(arrived.number())) {
-            int sendIndex = sendEvents.get(arrived.number());
+        } else if (event instanceof Event.Arrived arrived && sendIndexByMessage.containsKey(arrived.number())) {
+            int sendIndex = sendIndexByMessage.get(arrived.number());
             Event.Sent sent = (Event.Sent) events.get(sendIndex);
             sent.to().ifPresent(member -> add(sent.input() ? sendIndex : index, member, calls.subList(0, 1)));
         }
@@ -90,11 +90,11 @@ final class StoryCallMatcher {
     private void add(int index, String member, List<RecordedCall> calls) {
         RecordedCall call = calls.get(0);
         long now = events.get(index).at();
-        Optional<Pending> fired = call.fired().flatMap(name -> takeDue(pending(call, name), now));
+        Optional<Pending> fired = call.fired().flatMap(name -> removeEarliestDue(pendingTimers(call, name), now));
         List<String> timers = new ArrayList<>();
         fired.ifPresent(timer -> timers.add("this timer was set at " + timer.setAt() + " for " + timer.delay()));
         for (RecordedCall.Timer timer : call.timers()) {
-            pending(call, timer.name()).add(new Pending(call.number(), now, timer.delay()));
+            pendingTimers(call, timer.name()).add(new Pending(call.number(), now, timer.delay()));
             timers.add("sets timer \"" + timer.name() + "\" for " + timer.delay());
         }
         Optional<RecordedCall.State> last = calls.get(calls.size() - 1).state();
@@ -111,12 +111,12 @@ final class StoryCallMatcher {
                         state));
     }
 
-    private List<Pending> pending(RecordedCall call, String name) {
+    private List<Pending> pendingTimers(RecordedCall call, String name) {
         return pending.computeIfAbsent(new TimerKey(call.object(), name), key -> new ArrayList<>());
     }
 
     /** Empty if none is due: a check may fire a timer early, or one that was never set. */
-    private static Optional<Pending> takeDue(List<Pending> timers, long now) {
+    private static Optional<Pending> removeEarliestDue(List<Pending> timers, long now) {
         Optional<Pending> first = timers.stream()
                 .filter(timer -> timer.isDue(now))
                 .min(Comparator.comparing(timer -> timer.delay().plusMillis(timer.setAt())));

@@ -30,8 +30,8 @@ final class CallRecorder {
     /** A flood of timers must not fill the grader's memory. */
     private static final int TIMERS_OF_CALL_MAX = 100;
 
-    private final Deque<Taken> taken = new ArrayDeque<>();
-    private final Map<Object, Integer> numbers = new IdentityHashMap<>();
+    private final Deque<Taken> endedCalls = new ArrayDeque<>();
+    private final Map<Object, Integer> callCountByRun = new IdentityHashMap<>();
     private int ordinal;
 
     /** A call that has ended; {@code traced} is the number of trace events at that time, or 0 without a trace. */
@@ -70,16 +70,16 @@ final class CallRecorder {
         if (query && run instanceof TracedRun) {
             return;
         }
-        if (taken.size() == CALLS_MAX) {
-            taken.removeFirst();
+        if (endedCalls.size() == CALLS_MAX) {
+            endedCalls.removeFirst();
         }
         long traced = run instanceof TracedRun simulated ? simulated.trace().count() : 0;
         Optional<String> fired = method.getName().equals(Step.TIMER) && arguments != null
                 ? Optional.of(String.valueOf(arguments[0]))
                 : Optional.empty();
-        taken.add(new Taken(
+        endedCalls.add(new Taken(
                 identity(run),
-                query ? 0 : numbers.merge(identity(run), 1, Integer::sum),
+                query ? 0 : callCountByRun.merge(identity(run), 1, Integer::sum),
                 ordinal,
                 run.bookmark(),
                 traced,
@@ -111,7 +111,7 @@ final class CallRecorder {
                 : call -> call.moment().get();
         boolean countsCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
         List<RecordedCall> calls = new ArrayList<>();
-        for (Taken call : taken) {
+        for (Taken call : endedCalls) {
             if (call.run() == identity(run) && (countsCalls || call.number() > 0)) {
                 Moment moment = moments.apply(call);
                 calls.add(new RecordedCall(
@@ -132,14 +132,15 @@ final class CallRecorder {
     private static Function<Taken, Moment> momentsIn(TracedRun run) {
         // A lab may name messages in the order in which it is asked about them, so the story goes first.
         run.story();
-        List<Moment> after = new ArrayList<>(List.of(new Moment(-1, 0)));
-        int told = 0;
+        List<Moment> momentAfterEvent = new ArrayList<>(List.of(new Moment(-1, 0)));
+        int storyEvents = 0;
         for (TraceEvent event : run.trace().events()) {
-            boolean untold = event instanceof TraceEvent.Told action
+            boolean isOmittedFromStory = event instanceof TraceEvent.Told action
                     && !(action.action() instanceof TracedRun.OnlyTimers)
                     && run.words().told(action).isEmpty();
-            after.add(new Moment(untold ? told : ++told, event.atMillis()));
+            momentAfterEvent.add(new Moment(isOmittedFromStory ? storyEvents : ++storyEvents, event.atMillis()));
         }
-        return call -> after.get((int) Math.max(0, call.traced() - run.trace().dropped()));
+        return call -> momentAfterEvent.get(
+                (int) Math.max(0, call.traced() - run.trace().dropped()));
     }
 }

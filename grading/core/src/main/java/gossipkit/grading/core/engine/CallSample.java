@@ -14,37 +14,37 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class CallSample {
 
-    private static final int EVERY = 8;
-    private static final int CALLS_OF_CHECK = 600;
+    private static final int SAMPLING_INTERVAL = 8;
+    private static final int CALLS_PER_CHECK_MAX = 600;
 
-    private final boolean wanted;
+    private final boolean enabled;
     private final List<RecordedMember> members = new ArrayList<>();
     private CheckInfo check;
-    private boolean open;
-    private int made;
+    private boolean isSampling;
+    private int membersCreated;
     private AtomicInteger callsLeft;
 
-    CallSample(boolean wanted) {
-        this.wanted = wanted;
+    CallSample(boolean enabled) {
+        this.enabled = enabled;
     }
 
     /** Begins a try of a check. {@code counts} is false for a try that only shrinks a failure: it is not sampled. */
     public void beginTry(CheckInfo next, boolean counts) {
         if (next != check) {
             check = next;
-            made = 0;
-            callsLeft = new AtomicInteger(CALLS_OF_CHECK);
+            membersCreated = 0;
+            callsLeft = new AtomicInteger(CALLS_PER_CHECK_MAX);
         }
-        open = wanted && counts && !next.hidden() && !next.isGuarantee();
+        isSampling = enabled && counts && !next.hidden() && !next.isGuarantee();
     }
 
     public void endTry() {
-        open = false;
+        isSampling = false;
     }
 
     /** Creates a member as {@link Instances#make} does, and records its calls if it belongs to the sample. */
     InvocationHandler make(Part part, Instances instances, Object... arguments) throws Throwable {
-        if (!open || made++ % EVERY != 0 || callsLeft.get() <= 0) {
+        if (!isSampling || membersCreated++ % SAMPLING_INTERVAL != 0 || callsLeft.get() <= 0) {
             return instances.make(arguments);
         }
         RecordedMember member = new RecordedMember(check, part.contract(), callsLeft, arguments);

@@ -33,7 +33,7 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
         }
         if (run.brokenBy().isPresent() && !isDropped(check)) {
             Throwable thrown = run.brokenBy().get();
-            return broken(check, "could not be tried: " + thrown.getMessage(), thrown);
+            return reportBrokenCheck(check, "could not be tried: " + thrown.getMessage(), thrown);
         }
         String why = subject.budget().hangs().whyGivenUp().orElse("the check was skipped or gave up");
         return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(why));
@@ -47,7 +47,7 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
         }
         // A course may have dropped a check because it crashes.
         if (fault != null && !isDropped(check)) {
-            return broken(check, "crashed: " + fault + placeIn(check, fault), fault);
+            return reportBrokenCheck(check, "crashed: " + fault + placeIn(check, fault), fault);
         }
         CheckResult asFirstSeen = first.resultOf(check);
         if (!settings.explain() || first.outcome() == Outcome.NOT_RUN) {
@@ -59,7 +59,7 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
         if (first.isLoss()) {
             return asFirstSeen.withToken(token);
         }
-        // A plain check repeats all its tries, so the count of its last try does not find the endless call.
+        // An ordinary test replays all its inputs, so the call count of the last one cannot locate the endless call.
         CheckResult again = first.isEndless() && !check.isPlain()
                 ? GuardedObject.repeatEndless(first.failure(), () -> replay.again(subject, token))
                 : replay.again(subject, token);
@@ -82,10 +82,10 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
      *
      * @throws GraderFault if the reference does not pass the check
      */
-    private void requireReferencePasses(CheckInfo check, long seed, LoadedSubject blamed) {
+    private void requireReferencePasses(CheckInfo check, long seed, LoadedSubject subject) {
         Subjects subjects = new Subjects();
         Subject reference = subjects.reference(check.lab());
-        if (blamed.name().equals(reference.argument())
+        if (subject.name().equals(reference.argument())
                 || !Files.isDirectory(subjects.kit().solution(check.lab()))) {
             return;
         }
@@ -109,7 +109,8 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
                 .orElse("");
     }
 
-    private CheckResult broken(CheckInfo check, String how, Throwable cause) {
+    /** Throws a {@link GraderFault}. If the checks themselves are under test, their own crash is a failure instead. */
+    private CheckResult reportBrokenCheck(CheckInfo check, String how, Throwable cause) {
         if (!settings.testsChecks() || cause instanceof GraderFault) {
             throw new GraderFault("the check " + check.id() + " " + how, cause);
         }

@@ -13,7 +13,7 @@ import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.state.Chain;
 import net.jqwik.api.stateful.ActionSequence;
 
-/** Formats the arguments of a try for its failure message. Create it before the try, which may change them. */
+/** Formats a check's arguments for its failure message. Create it before the check runs and may change them. */
 final class Counterexample {
 
     private static final int VALUE_CHARS_MAX = 100;
@@ -21,20 +21,22 @@ final class Counterexample {
 
     private final Parameter[] parameters;
     private final List<Object> sample;
-    private final List<String> before;
+    private final List<String> textsBeforeRun;
 
     /** Omits the arguments of a hidden check, and those with a history, which the report's diagram shows. */
     Counterexample(CheckInfo check, List<Object> sample) {
         this.parameters = check.method().getParameters();
         this.sample = check.hidden() || sample.stream().anyMatch(Minimiser::isHistory) ? List.of() : sample;
-        this.before = this.sample.stream().map(Counterexample::text).toList();
+        this.textsBeforeRun = this.sample.stream().map(Counterexample::text).toList();
     }
 
-    /** Adds the arguments to the failure of the try, which is over. */
+    /** Adds the arguments to the failure, after the check has run. */
     Diagnosis addTo(Diagnosis found) {
         String arguments = IntStream.range(0, sample.size())
                 .mapToObj(index -> parameters[index].getName() + " = "
-                        + steps(sample.get(index)).map(Counterexample::lastOf).orElse(before.get(index)))
+                        + steps(sample.get(index))
+                                .map(Counterexample::lastSteps)
+                                .orElse(textsBeforeRun.get(index)))
                 .collect(Collectors.joining(", "));
         return arguments.isEmpty()
                 ? found
@@ -51,7 +53,7 @@ final class Counterexample {
         return argument instanceof ActionSequence<?> sequence ? Optional.of(sequence.runActions()) : Optional.empty();
     }
 
-    private static String lastOf(List<?> steps) {
+    private static String lastSteps(List<?> steps) {
         int earlier = Math.max(0, steps.size() - STEPS_MAX);
         return steps.stream()
                 .skip(earlier)

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Finds results that depend on an iteration order or a hash code that the JVM chooses. After the checks, it repeats a
- * sample of their calls with {@link HashOrderReplay}. A difference fails the check that lab.yaml names under {@code determinism}.
+ * sample of their calls with {@link HashOrderReplay}. A difference fails the check that lab.yaml names under {@code
+ * determinism}.
  */
 public final class DeterminismRun {
 
@@ -64,8 +65,8 @@ public final class DeterminismRun {
         }
         String rule = one.determinism().orElseThrow().rule();
         // Suppresses the repeated calls' duplicate output.
-        PrintedOutput dropped = new PrintedOutput();
-        try (dropped) {
+        PrintedOutput discardedOutput = new PrintedOutput();
+        try (discardedOutput) {
             for (RecordedMember member : sample.members()) {
                 Optional<Failure> difference =
                         killSwitch.call(() -> new HashOrderReplay(instances, member).difference(rule));

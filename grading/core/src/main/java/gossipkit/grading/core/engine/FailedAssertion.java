@@ -22,7 +22,7 @@ final class FailedAssertion {
             "\nto satisfy given requirements, but these elements did not:\n.*?\nerror: (?:[\\w.]+Error: )?(.*?)(?:\n\tat |\n\n[^\n]*\nerror: |$)",
             Pattern.DOTALL);
 
-    /** The usual forms of AssertJ's and JUnit's messages, most specific first. */
+    /** AssertJ's and JUnit's usual messages, most specific first. Each wording gets the label, then the claim. */
     private static final List<Form> FORMS = List.of(
             new Form(
                     "Expecting size of:\\n.*\\n(?<claim>to be [^\\n]*) but was:? (?<found>\\d+)",
@@ -39,7 +39,7 @@ final class FailedAssertion {
             new Form("Expecting( \\w+)?:?\\n(?<found>(  [^\\n]*\\n)++)(?<claim>(not )?to .*?)(\\n ?but .*)?", "%s %s"));
 
     /** AssertJ writes a long as Java does. Reports and diagrams have no such suffix. */
-    private static final Pattern LONG = Pattern.compile("(?<=^| )(-?\\d+)L$");
+    private static final Pattern LONG_SUFFIX = Pattern.compile("(?<=^| )(-?\\d+)L$");
 
     /** JUnit puts the class of each value before it if both values read the same. */
     private static final Pattern TWO_VALUES = Pattern.compile("expected: \\S*<.*> but was: \\S*<.*>$", Pattern.DOTALL);
@@ -79,15 +79,15 @@ final class FailedAssertion {
         for (Form form : FORMS) {
             Matcher parts = form.pattern().matcher(rest);
             if (parts.matches()) {
-                String claim = line(parts.group("claim").replace(":\n", "\n"));
-                return new RuleBroken(clause, form.expected(label, claim), line(parts.group("found")));
+                String claim = oneLine(parts.group("claim").replace(":\n", "\n"));
+                return new RuleBroken(clause, form.expected(label, claim), oneLine(parts.group("found")));
             }
         }
-        return new RuleBroken(clause, "that " + CheckInfo.kebab(method).replace('-', ' '), line(text));
+        return new RuleBroken(clause, "that " + CheckInfo.kebab(method).replace('-', ' '), oneLine(text));
     }
 
-    private static String line(String text) {
-        return LONG.matcher(TestFailure.text(text, "")).replaceFirst("$1");
+    private static String oneLine(String text) {
+        return LONG_SUFFIX.matcher(TestFailure.text(text, "")).replaceFirst("$1");
     }
 
     private record Form(Pattern pattern, String wording) {

@@ -26,7 +26,7 @@ public final class Fingerprint {
     /** Where the jar of this module has the hashes of the sources. */
     public static final String RESOURCE = "META-INF/gossipkit/sources.txt";
 
-    private static final int DIGITS = 12;
+    private static final int HEX_DIGITS = 12;
 
     /** The values of lab.yaml that only people read, or that the hash of the sources covers. */
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
@@ -49,7 +49,7 @@ public final class Fingerprint {
         if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
             hash.addPart(marking(lab));
         }
-        return hash.hex().substring(0, DIGITS);
+        return hash.hex().substring(0, HEX_DIGITS);
     }
 
     /** The course settings that affect a grade. The course's name, deadlines and hints do not. */
@@ -128,9 +128,9 @@ public final class Fingerprint {
         return new Sha256().add(format(hashes())).hex();
     }
 
-    /** A course's own lab may use any part of the kit. */
-    private static String sourceHash(Lab lab, String variant, boolean withHiddenOfCourse) {
-        String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + variant);
+    /** The hash of a lab's code. For a course's own lab it covers the whole kit, since the lab may use any part. */
+    private static String sourceHash(Lab lab, String keySuffix, boolean withHiddenOfCourse) {
+        String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + keySuffix);
         return ActiveCourse.sourceHash(lab.id(), withHiddenOfCourse)
                 .map(ofLab -> ofLab + ActiveCourse.sharedHash().orElse(""))
                 .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())

@@ -18,10 +18,9 @@ import java.util.Optional;
  */
 final class HashOrderReplay {
 
-    /** How much of each answer is shown, and how much of that comes before the first difference. */
-    private static final int SHOWN = 160;
+    private static final int SHOWN_CHARS = 160;
 
-    private static final int SHOWN_BEFORE = 60;
+    private static final int CHARS_BEFORE_DIFFERENCE = 60;
 
     private final Instances instances;
     private final RecordedMember recorded;
@@ -79,13 +78,13 @@ final class HashOrderReplay {
     }
 
     private Failure failure(String rule, String call, String usual, String other) {
-        int from = Math.max(0, Arrays.mismatch(usual.toCharArray(), other.toCharArray()) - SHOWN_BEFORE);
+        int from = Math.max(0, Arrays.mismatch(usual.toCharArray(), other.toCharArray()) - CHARS_BEFORE_DIFFERENCE);
         List<String> lines = instances.observations().orderLines();
-        String where = lines.isEmpty() ? "" : " Look at " + Harmless.line(String.join(", ", lines), SHOWN) + ".";
+        String where = lines.isEmpty() ? "" : " Look at " + Harmless.line(String.join(", ", lines), SHOWN_CHARS) + ".";
         return Failure.ofRule(
                         rule,
-                        "the same result of " + call + " in every JVM: " + part(usual, from),
-                        "in another JVM: " + part(other, from),
+                        "the same result of " + call + " in every JVM: " + excerpt(usual, from),
+                        "in another JVM: " + excerpt(other, from),
                         Optional.empty())
                 .withNote("The grader repeated the calls of the check "
                         + recorded.check().id()
@@ -94,8 +93,8 @@ final class HashOrderReplay {
                         + " TreeSet or TreeMap.");
     }
 
-    private static String part(String text, int from) {
-        int to = Math.min(text.length(), from + SHOWN);
+    private static String excerpt(String text, int from) {
+        int to = Math.min(text.length(), from + SHOWN_CHARS);
         return (from > 0 ? "..." : "") + Legible.line(text.substring(from, to)) + (to < text.length() ? "..." : "");
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class LikelyFailures {
 
-    /** No further run starts after so many calls, since the grade of a correct submission waits for all of them. */
+    /** No further run starts after this many calls, since the grade of a correct submission waits for all of them. */
     private static final int CALLS_MAX = 2_000;
 
     private final Replay replay;
@@ -54,27 +54,27 @@ public final class LikelyFailures {
                 .flatMap(run ->
                         catalogue.check(run.checkId()).map(check -> new Attempt(check, Optional.of(run))).stream());
         Stream<Attempt> ofTask = task.map(catalogue::of).orElse(List.of()).stream()
-                .map(check -> new Attempt(check, onlyRunOf(check)))
+                .map(check -> new Attempt(check, tokenIfParameterless(check)))
                 .filter(attempt -> attempt.run().isPresent() || attempt.check().essential());
         Stream.concat(stored, ofTask)
-                .filter(attempt -> takesPart(attempt.check()))
+                .filter(attempt -> isWorthTrying(attempt.check()))
                 .forEach(untried::add);
     }
 
-    private Optional<Token> onlyRunOf(CheckInfo check) {
+    private Optional<Token> tokenIfParameterless(CheckInfo check) {
         return check.method().getParameterCount() == 0
                 ? Optional.of(new Token(check.id(), seed, SampleJson.write(List.of())))
                 : Optional.empty();
     }
 
-    /** The first result that is worth showing. Runs of the bonus are kept for a later call if the subject has none. */
+    /** The first result that is worth showing. If the subject has no bonus, its runs wait for a later call. */
     public Optional<CheckResult> first(SubjectOrigin subject) {
         if (untried.isEmpty()) {
             return Optional.empty();
         }
         // The grade's own runs show what the subject prints.
-        PrintedOutput dropped = new PrintedOutput();
-        try (dropped;
+        PrintedOutput discardedOutput = new PrintedOutput();
+        try (discardedOutput;
                 LoadedSubject copy = subject.loader().load(subject.compiled())) {
             return firstOn(copy);
         } catch (Ungradable | UsageError | GraderFault leftToTheGrade) {
@@ -121,7 +121,7 @@ public final class LikelyFailures {
     }
 
     /** Excludes hidden checks. For a single task, also excludes its ordinary tests, which its grade runs first. */
-    private boolean takesPart(CheckInfo check) {
+    private boolean isWorthTrying(CheckInfo check) {
         return !check.hidden()
                 && task.map(only -> only.equals(check.item()) && !check.isPlain())
                         .orElse(true);

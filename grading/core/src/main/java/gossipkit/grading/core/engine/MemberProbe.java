@@ -49,8 +49,8 @@ final class MemberProbe {
     private final InvocationHandler object;
     private final List<Method> queries;
     private final Budget budget = new Budget();
-    private long chars;
-    private boolean answered;
+    private long charsRead;
+    private boolean hasAnsweredBefore;
 
     MemberProbe(int id, Part part, InvocationHandler object) {
         this.id = id;
@@ -84,13 +84,13 @@ final class MemberProbe {
 
     /** The member's entries as texts, by name; empty if the state cannot be read. */
     Optional<Map<String, String>> read() {
-        if (queries.isEmpty() || chars > CHARS_IN_ALL_MAX) {
+        if (queries.isEmpty() || charsRead > CHARS_IN_ALL_MAX) {
             return Optional.empty();
         }
-        Map<String, String> held = new HashMap<>();
+        Map<String, String> state = new HashMap<>();
         for (Method query : List.copyOf(queries)) {
             try {
-                held.putAll(GuardedObject.guarded(
+                state.putAll(GuardedObject.guarded(
                         () -> entries(query, object.invoke(null, query, null)), query::getName, budget));
             } catch (GraderFault fault) {
                 throw fault;
@@ -98,13 +98,13 @@ final class MemberProbe {
                 // The query may be unwritten or endless. If it has answered before, its absence would look like a
                 // change.
                 queries.remove(query);
-                return read().filter(rest -> !answered);
+                return read().filter(rest -> !hasAnsweredBefore);
             }
         }
-        answered = true;
-        held.forEach((name, value) -> chars += name.length() + value.length());
-        held.replaceAll((name, value) -> shortened(value));
-        return Optional.of(held);
+        hasAnsweredBefore = true;
+        state.forEach((name, value) -> charsRead += name.length() + value.length());
+        state.replaceAll((name, value) -> shortened(value));
+        return Optional.of(state);
     }
 
     /** The checksum shows a change in the part that is cut off. */
@@ -115,6 +115,7 @@ final class MemberProbe {
                         + ")";
     }
 
+    /** Splits an answer into named texts. A list of records gives one entry each, named by the record's first field. */
     private Map<String, String> entries(Method query, Object answer) {
         Map<String, String> entries = new HashMap<>();
         if (isTable(query) && answer instanceof Map<?, ?> map) {
@@ -135,6 +136,7 @@ final class MemberProbe {
         return entries;
     }
 
+    /** Whether the value is a record whose {@code toString} has the default form. */
     private static boolean isPlainRecord(Object value) {
         return value instanceof Record
                 && value.toString().startsWith(value.getClass().getSimpleName() + "[");

@@ -56,9 +56,11 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     /** Whether a limit or an error has ended a try. A jqwik hook cannot turn such a failure into a success. */
     private boolean stopped;
 
+    /** Set for a second run, if the first freed the subject's objects while the test still needed them. */
     private boolean keepsObjects;
-    private boolean costly;
-    private boolean held;
+
+    private boolean hasCostlyFailure;
+    private boolean passed;
     private boolean gaveUp;
     private Diagnosis failure;
     private Optional<Replay.Ran> shown = Optional.empty();
@@ -78,7 +80,6 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         onlySample = Optional.of(sample);
     }
 
-    /** The run that is under way, for jqwik's hooks. */
     static Optional<OrdinaryTestRun> current() {
         return Optional.ofNullable(current);
     }
@@ -123,7 +124,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         }
         binding.requireNoFault();
         return Optional.ofNullable(failure)
-                .or(() -> held && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
+                .or(() -> passed && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
     }
 
     private static Map<String, byte[]> untimedPackageOf(Class<?> test) {
@@ -153,7 +154,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         try {
             check.testName().execute(this);
         } catch (RuntimeException | Error pastTheEngine) {
-            ended(pastTheEngine, "");
+            recordEnd(pastTheEngine, "");
         } finally {
             worker.setContextClassLoader(before);
         }
@@ -167,19 +168,19 @@ public final class OrdinaryTestRun implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (onlySample.isPresent() && held) {
+        if (onlySample.isPresent() && passed) {
             // A condition on all tries together, such as a coverage check, does not apply to a single try.
             return;
         }
         boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
         gaveUp |= aborted;
-        held |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
-        if (test.isTest() && held && check.isOfJqwik() && !stopped) {
+        passed |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+        if (test.isTest() && passed && check.isOfJqwik() && !stopped) {
             // A hook has turned the failure of a try into success.
             failure = null;
         }
         if (failure == null) {
-            ended(aborted ? null : result.getThrowable().orElse(null), occasionOf(test));
+            recordEnd(aborted ? null : result.getThrowable().orElse(null), occasionOf(test));
         }
     }
 
@@ -199,15 +200,15 @@ public final class OrdinaryTestRun implements TestExecutionListener {
 
     /** Runs one try of a property. Skips the try if the limits on shrinking are reached. */
     TryExecutionResult tryOnce(Method property, TryExecutor executor, List<Object> sample) {
-        if (failure == null ? onlySample.isPresent() && held : !mayShrinkOnceMore()) {
+        if (failure == null ? onlySample.isPresent() && passed : !mayShrinkOnceMore()) {
             return TryExecutionResult.satisfied();
         }
         TryExecutionResult result;
-        Counterexample given = new Counterexample(check, List.of());
+        Counterexample counterexample = new Counterexample(check, List.of());
         try {
             List<Object> arguments =
                     onlySample.map(json -> SampleJson.read(json, property)).orElse(sample);
-            given = recorder == null ? given : new Counterexample(check, arguments);
+            counterexample = recorder == null ? counterexample : new Counterexample(check, arguments);
             result = executor.execute(arguments);
 
         } catch (Throwable thrown) {
@@ -216,8 +217,8 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         Throwable thrown = result.isFalsified()
                 ? result.throwable().orElseGet(() -> new AssertionError("the property is false"))
                 : null;
-        Optional<Diagnosis> found = ended(thrown, "");
-        held |= onlySample.isPresent() && found.isEmpty();
+        Optional<Diagnosis> found = recordEnd(thrown, "");
+        passed |= onlySample.isPresent() && found.isEmpty();
         if (failure == null && check.isMarkedProperty() && !keepsObjects) {
             binding.objects().endTry();
         }
@@ -228,7 +229,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
             // Shrinking must not drift to another mistake.
             return TryExecutionResult.satisfied();
         }
-        failure = given.addTo(failure);
+        failure = counterexample.addTo(failure);
         // A hook may ask what was thrown.
         return stopped ? DiagnosedTry.falsified(failure) : result;
     }
@@ -239,33 +240,29 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     }
 
     private boolean mayShrinkOnceMore() {
-        return !costly
+        return !hasCostlyFailure
                 && GuardedObject.calls() - callsAtFailure < CheckRun.SHRINK_CALLS_MAX
                 && triesSinceFailure++ < shrinkTriesMax;
     }
 
-    /**
-     * Diagnoses and records the end of a try, a test or a fixture.
-     *
-     * @param thrown null if it has not failed
-     */
-    private Optional<Diagnosis> ended(Throwable thrown, String which) {
+    /** Diagnoses and records the end of a try, a test or a fixture. {@code thrown} is null if it has not failed. */
+    private Optional<Diagnosis> recordEnd(Throwable thrown, String occasion) {
         stopwatch.lap();
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
-        Optional<Throwable> stop = RunState.current().takeStop().filter(error -> decides(error, thrown));
+        Optional<Throwable> stop = RunState.current().takeStop().filter(error -> failsTry(error, thrown));
         Optional<Diagnosis> found = stop.map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(
-                                one, check, which, this::isBesideCheck, GuardedObject.calls() > callsBefore)))
+                                one, check, occasion, this::isBesideCheck, GuardedObject.calls() > callsBefore)))
                 .map(diagnosis -> diagnosis.after(calls));
-        costly |= found.filter(Diagnosis::isCostly).isPresent();
-        stopped |= stop.isPresent() || costly || thrown instanceof VirtualMachineError;
-        boolean counts = found.filter(one -> failure == null || failure.isSameMistake(one))
+        hasCostlyFailure |= found.filter(Diagnosis::isCostly).isPresent();
+        stopped |= stop.isPresent() || hasCostlyFailure || thrown instanceof VirtualMachineError;
+        boolean isReportedFailure = found.filter(one -> failure == null || failure.isSameMistake(one))
                 .isPresent();
         callsAtFailure = failure == null ? GuardedObject.calls() : callsAtFailure;
-        failure = counts ? found.get() : failure;
+        failure = isReportedFailure ? found.get() : failure;
         if (recorder != null) {
-            if (counts && !which.equals(OUTSIDE_TRIES) || shown.isEmpty()) {
+            if (isReportedFailure && !occasion.equals(OUTSIDE_TRIES) || shown.isEmpty()) {
                 shown = Optional.of(Replay.Ran.of(found, recorder));
             }
             recorder.restart();
@@ -278,7 +275,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
      * Whether an error or a TODO of the subject fails the try, even if the test caught it. A lab's harness may tolerate
      * those of a later task, so a {@code @Check} property decides itself, unless a fixture has replaced its result.
      */
-    private boolean decides(Throwable stop, Throwable thrown) {
+    private boolean failsTry(Throwable stop, Throwable thrown) {
         if (!check.isMarkedProperty()) {
             return thrown != null || !(stop instanceof UnsupportedOperationException);
         }

@@ -34,7 +34,7 @@ public final class RecordedMember {
 
     private final Object[] arguments;
     private final InstantSource clock;
-    private final Instant born;
+    private final Instant createdAt;
     private final List<Call> calls = new ArrayList<>();
 
     /** One call, with copies of its arguments. */
@@ -58,7 +58,7 @@ public final class RecordedMember {
         this.callsLeft = callsLeft;
         this.arguments = Stream.of(arguments).map(RecordedMember::repeatable).toArray();
         this.clock = clockAmong(arguments);
-        this.born = clock.instant();
+        this.createdAt = clock.instant();
         callsLeft.decrementAndGet();
     }
 
@@ -70,6 +70,7 @@ public final class RecordedMember {
                 .orElse(InstantSource.fixed(Instant.EPOCH));
     }
 
+    /** Replaces a random generator with one that always returns the same number. Other arguments stay. */
     public static Object repeatable(Object argument) {
         if (argument instanceof RandomGenerator random) {
             long seed = random.nextLong();
@@ -82,12 +83,12 @@ public final class RecordedMember {
     InvocationHandler make(Instances instances) throws Throwable {
         InvocationHandler member = instances.make(arguments);
         return (proxy, method, given) -> {
-            keep(method, given);
+            recordCall(method, given);
             return member.invoke(proxy, method, given);
         };
     }
 
-    private void keep(Method method, Object[] given) {
+    private void recordCall(Method method, Object[] given) {
         if (calls.size() < CALLS_MAX && callsLeft.get() > 0 && !HeldObjectCounter.isAskedBy(method)) {
             Operation operation = contract.operation(method);
             calls.add(new Call(operation, copies(operation, given), clock.instant()));
@@ -104,14 +105,13 @@ public final class RecordedMember {
     }
 
     Instant born() {
-        return born;
+        return createdAt;
     }
 
     List<Call> calls() {
         return calls;
     }
 
-    /** The arguments of its constructor, with another clock. */
     Object[] arguments(InstantSource otherClock) {
         return Stream.of(arguments)
                 .map(argument -> argument instanceof InstantSource ? otherClock : argument)

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The strategy by which a lab runs and replays its ordinary tests. The defaults are for built-in labs. */
 public interface RunKind {
 
-    /** A longer run is repeated only for the first failure and for a guarantee. */
+    /** A run with more calls is replayed for details only if it is the first failure or breaks a guarantee. */
     int SHORT_RUN_CALLS_MAX = 100;
 
     static RunKind of(Lab lab) {
@@ -26,7 +26,7 @@ public interface RunKind {
         return test.inGrader(subject, seed, killSwitch);
     }
 
-    /** Whether the calls of a run are lost with that failure. */
+    /** Whether the failure leaves no record of the run's calls. */
     default boolean losesCalls(Diagnosis failure) {
         return false;
     }

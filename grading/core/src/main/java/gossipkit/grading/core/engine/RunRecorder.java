@@ -36,10 +36,10 @@ public final class RunRecorder implements AutoCloseable {
 
     private final Printed printed = new Printed(0, System.out);
     private final Deque<Taken> prints = new ArrayDeque<>();
-    private final CallRecorder numbered = new CallRecorder();
+    private final CallRecorder callRecorder = new CallRecorder();
     private final Map<InvocationHandler, MemberProbe> probes = new IdentityHashMap<>();
-    private final Map<MemberProbe, Map<String, String>> held = new IdentityHashMap<>();
-    private final int statesFrom;
+    private final Map<MemberProbe, Map<String, String>> lastStates = new IdentityHashMap<>();
+    private final int firstCallWithState;
     private CallStory calls = new CallStory();
     private long rehearsals = Subject.rehearsals();
 
@@ -50,9 +50,9 @@ public final class RunRecorder implements AutoCloseable {
         this(Integer.MAX_VALUE);
     }
 
-    /** @param statesFrom the ordinal of the first call after which the called object's state is read */
-    RunRecorder(int statesFrom) {
-        this.statesFrom = statesFrom;
+    /** @param firstCallWithState the ordinal of the first call after which the called object's state is read */
+    RunRecorder(int firstCallWithState) {
+        this.firstCallWithState = firstCallWithState;
         Holdings.takeOffer();
     }
 
@@ -63,25 +63,25 @@ public final class RunRecorder implements AutoCloseable {
             calls = new CallStory();
         }
         if (run() == calls) {
-            // A new object is the only sign that the check has moved on, so the offered state table is dropped.
+            // A new object is the only sign that the check has moved on, so drop any state table that it offered.
             Holdings.takeOffer();
         }
         calls.made(object);
-        numbered.constructed();
+        callRecorder.constructed();
         takePrinted(object, call);
     }
 
     /** Starts to track the state of a new object. */
     void watch(InvocationHandler target, Part part) {
-        MemberProbe probe = new MemberProbe(numbered.count(), part, target);
+        MemberProbe probe = new MemberProbe(callRecorder.count(), part, target);
         probes.put(target, probe);
         readState(probe);
     }
 
     /** The object's previous and current state. */
     private Optional<RecordedCall.State> readState(MemberProbe probe) {
-        Optional<Map<String, String>> now = numbered.count() < statesFrom ? Optional.empty() : probe.read();
-        return Optional.ofNullable(held.put(probe, now.orElse(null)))
+        Optional<Map<String, String>> now = callRecorder.count() < firstCallWithState ? Optional.empty() : probe.read();
+        return Optional.ofNullable(lastStates.put(probe, now.orElse(null)))
                 .flatMap(before -> now.map(after -> new RecordedCall.State(before, after)));
     }
 
@@ -92,13 +92,13 @@ public final class RunRecorder implements AutoCloseable {
         MemberProbe probe = probes.get(target);
         Optional<RecordedCall.State> state = Optional.empty();
         if (probe.isQuery(method)) {
-            state = Optional.ofNullable(held.get(probe)).map(same -> new RecordedCall.State(same, same));
+            state = Optional.ofNullable(lastStates.get(probe)).map(same -> new RecordedCall.State(same, same));
         } else if (result instanceof Throwable) {
-            held.remove(probe);
+            lastStates.remove(probe);
         } else {
             state = readState(probe);
         }
-        numbered.add(run(), probe, method, arguments, result, state);
+        callRecorder.add(run(), probe, method, arguments, result, state);
     }
 
     /** Starts a new list of calls for the next try of an ordinary test. */
@@ -162,7 +162,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** The calls of the last run. Only a guarded thread, which enforces the limits on a subject, may call this. */
     List<RecordedCall> calls() {
-        return numbered.of(run());
+        return callRecorder.of(run());
     }
 
     /** The most recent output of the last run. */

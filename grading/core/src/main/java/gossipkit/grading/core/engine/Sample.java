@@ -16,7 +16,7 @@ import java.util.Map;
 public record Sample(CheckInfo check, List<Object> arguments, long calls) {
 
     /** Measured on the mutants: more calls than this find no more suspicious lines. */
-    private static final int CALLS_MAX = 2_000;
+    private static final int CHOSEN_CALLS_MAX = 2_000;
 
     private static final int CALLS_OF_RUN_MAX = 100;
 
@@ -39,14 +39,13 @@ public record Sample(CheckInfo check, List<Object> arguments, long calls) {
         long calls = 0;
         for (Queued next : queue) {
             calls += next.sample.calls;
-            if (calls <= CALLS_MAX) {
+            if (calls <= CHOSEN_CALLS_MAX) {
                 chosen.add(next.sample);
             }
         }
         return chosen;
     }
 
-    /** Whether the run plays a generated history. */
     public boolean playsHistory() {
         return arguments.stream().anyMatch(Minimiser::isHistory);
     }

@@ -20,7 +20,7 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
         return play(check, arguments, recorder, () -> false);
     }
 
-    /** Plays that run, unless a cheaper test, which may call the subject too, shows that it passes. */
+    /** Plays the run unless {@code isKnownToPass}. That test may call the subject, so the time limit covers it too. */
     public Optional<Diagnosis> playUnless(BooleanSupplier isKnownToPass, Sample sample) {
         return play(sample.check(), sample.arguments(), null, isKnownToPass);
     }

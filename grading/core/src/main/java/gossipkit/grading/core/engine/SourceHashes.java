@@ -27,8 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Hashes the {@link SourceNormalizer source code} that decides each lab's grades. Class files would not do, because compilers
- * differ. The build stores the hashes in this module's jar, for kits that come without the sources.
+ * Hashes the {@link SourceNormalizer source code} that decides each lab's grades. Class files would not do, because
+ * compilers differ. The build stores the hashes in this module's jar, for kits that come without the sources.
  */
 public final class SourceHashes {
 
@@ -42,13 +42,13 @@ public final class SourceHashes {
     static final String CHECKS = ".checks";
 
     private static final List<String> MODULES = List.of("exercise", "tests", "grading/remote", "grading/core");
-    private static final Pattern LAB_CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
+    private static final Pattern LAB_YAML = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
     /** The package of a lab's API types or checks, as a path or as Java writes it. */
     private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit[./](?:tests[./])?([a-z]+)(?=[./])");
 
     private static final Pattern HIDDEN = Pattern.compile("gossipkit/tests/[a-z]+/hidden/.*");
-    /** This library chooses the inputs of the checks. */
-    private static final Pattern JQWIK = Pattern.compile("<jqwik\\.version>[^<]*");
+    /** The version is hashed because jqwik chooses the inputs of the checks. */
+    private static final Pattern JQWIK_VERSION = Pattern.compile("<jqwik\\.version>[^<]*");
 
     private static final String SHARED = "";
 
@@ -60,7 +60,7 @@ public final class SourceHashes {
 
     private SourceHashes(SortedMap<String, byte[]> files) {
         files.keySet().stream()
-                .map(LAB_CARD::matcher)
+                .map(LAB_YAML::matcher)
                 .filter(Matcher::matches)
                 .forEach(card -> labs.add(card.group(1)));
         SourceNormalizer.of(files).forEach((path, code) -> {
@@ -108,7 +108,7 @@ public final class SourceHashes {
         return hashes;
     }
 
-    /** The hashes of a checkout, by lab. */
+    /** Three hashes for each lab of a checkout: of all its code, and for {@link #CHECKS} and {@link #SHOWN}. */
     static SortedMap<String, String> of(Path root) {
         SourceHashes sources = new SourceHashes(read(root));
         SortedMap<String, String> hashes = new TreeMap<>();
@@ -158,7 +158,8 @@ public final class SourceHashes {
             }
             Path pom = root.resolve("pom.xml");
             if (Files.exists(pom)) {
-                JQWIK.matcher(TextFile.read(pom))
+                JQWIK_VERSION
+                        .matcher(TextFile.read(pom))
                         .results()
                         .forEach(version -> files.put("jqwik", version.group().getBytes(StandardCharsets.UTF_8)));
             }

@@ -12,7 +12,7 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
-/** The jqwik hook through which the grader controls each property and try. Outside the grader it does nothing. */
+/** Lets the grader control each jqwik property and try (one set of arguments). Does nothing outside the grader. */
 public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     /** A try includes its lifecycle methods and the hooks of the check, which may call the subject too. */
@@ -28,9 +28,9 @@ public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
-        Optional<OrdinaryTestRun> plain = OrdinaryTestRun.current();
-        if (plain.isPresent()) {
-            return plain.get().tryOnce(context.targetMethod(), executor, sample);
+        Optional<OrdinaryTestRun> ordinaryTest = OrdinaryTestRun.current();
+        if (ordinaryTest.isPresent()) {
+            return ordinaryTest.get().tryOnce(context.targetMethod(), executor, sample);
         }
         Optional<SuiteRun> suite = SuiteRun.running(context.targetMethod());
         return suite.isEmpty()

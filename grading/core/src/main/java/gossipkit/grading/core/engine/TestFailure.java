@@ -48,20 +48,19 @@ public final class TestFailure {
     private static final Pattern CLASS_NAME =
             Pattern.compile("([A-Z][a-z][^\\[]{0,200}|[.$][A-Z\\d]{1,200}|\\[[A-Z]|;)$");
 
-    /** How jqwik introduces a failure in a stateful property. */
-    private static final Pattern ACTIONS = Pattern.compile("^.* failed after (the )?following actions:");
+    private static final Pattern JQWIK_ACTIONS_PREFIX = Pattern.compile("^.* failed after (the )?following actions:");
 
     private TestFailure() {}
 
     /** A message and its location, the same in every process. Lines are joined, as AssertJ's first says little. */
     public static String text(String message, String place) {
-        String line = repeatable(message)
+        String line = withoutProcessDetails(message)
                 .lines()
                 .map(String::strip)
                 .filter(one -> !one.isEmpty() && !STACK_LINE.matcher(one).matches())
                 .collect(Collectors.joining(" "));
         return Harmless.block(line, CHARS_MAX)
-                + (place.isEmpty() ? "" : " (" + Harmless.line(repeatable(place), CHARS_MAX) + ")");
+                + (place.isEmpty() ? "" : " (" + Harmless.line(withoutProcessDetails(place), CHARS_MAX) + ")");
     }
 
     /** A multi-line display of the difference of two texts, or of the message. Empty if {@link #text} shows all. */
@@ -80,7 +79,7 @@ public final class TestFailure {
     }
 
     private static String lines(String message) {
-        List<String> lines = repeatable(message)
+        List<String> lines = withoutProcessDetails(message)
                 .strip()
                 .lines()
                 .filter(line -> !STACK_LINE.matcher(line.strip()).matches())
@@ -96,7 +95,7 @@ public final class TestFailure {
                 .collect(Collectors.joining("\n...\n"));
     }
 
-    private static String repeatable(String text) {
+    private static String withoutProcessDetails(String text) {
         return NAME_AND_HASH
                 .matcher(ADDRESS_OR_PACKAGE.matcher(text).replaceAll(""))
                 .replaceAll(TestFailure::withoutHash);
@@ -130,48 +129,52 @@ public final class TestFailure {
     private static Throwable unwrapped(Throwable thrown) {
         boolean isWrapper = thrown instanceof AssertionFailedError
                 && thrown.getCause() != null
-                && ACTIONS.matcher(thrown.getMessage()).find();
+                && JQWIK_ACTIONS_PREFIX.matcher(thrown.getMessage()).find();
         return isWrapper ? unwrapped(thrown.getCause()) : thrown;
     }
 
     /**
-     * @param which names the case of a test that has several; or empty
+     * @param occasion names the case that failed, if the test has several; else empty
      * @param isOfTest whether a class belongs to the test
      * @param subjectWasCalled if not, the subject cannot be to blame for an exception
      */
     static Diagnosis of(
-            Throwable reported, CheckInfo check, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
+            Throwable reported,
+            CheckInfo check,
+            String occasion,
+            Predicate<String> isOfTest,
+            boolean subjectWasCalled) {
         Throwable thrown = unwrapped(reported);
-        Throwable meant = thrown instanceof AssertionError
+        Throwable relevant = thrown instanceof AssertionError
                 ? thrown
                 : Thrown.chainOf(thrown)
                         .filter(cause -> RunState.current().callThatThrew(cause).isPresent())
                         .findFirst()
                         .orElse(thrown);
-        Diagnosis found = Diagnosis.of(meant);
+        Diagnosis found = Diagnosis.of(relevant);
         // A test crashes on a wrong answer, such as an empty Optional, and JUnit counts that as a failure.
         boolean crashed = subjectWasCalled
                 && found.fault()
-                        .filter(fault -> fault == meant && !(fault instanceof GraderFault))
+                        .filter(fault -> fault == relevant && !(fault instanceof GraderFault))
                         .isPresent();
         if (!crashed
                 && (found.outcome() != Outcome.FAILED || found.failure().rule().isPresent())) {
             return found;
         }
-        String what = crashed ? TEST_THREW + Thrown.of(meant).text() : FailedAssertion.messageOf(meant);
+        String what = crashed ? TEST_THREW + Thrown.of(relevant).text() : FailedAssertion.messageOf(relevant);
 
-        Optional<String> line = Stream.of(meant.getStackTrace())
+        Optional<String> line = Stream.of(relevant.getStackTrace())
                 .filter(frame -> isOfTest.test(frame.getClassName()))
                 .findFirst()
                 .map(frame -> "at " + Thrown.place(frame));
-        String where = Stream.concat(line.stream(), Stream.of(which))
+        String where = Stream.concat(line.stream(), Stream.of(occasion))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-        Diagnosis ofRule = Diagnosis.of(meant, check);
+        Diagnosis ofRule = Diagnosis.of(relevant, check);
         if (ofRule.failure().rule().isPresent()) {
             return where.isEmpty() ? ofRule : ofRule.withNote(text("", where).strip());
         }
-        Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(meant), where));
+        Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(relevant), where));
         return new Diagnosis(
                 Outcome.FAILED,
                 failure,

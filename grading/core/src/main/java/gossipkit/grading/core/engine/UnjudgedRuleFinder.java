@@ -54,19 +54,19 @@ public final class UnjudgedRuleFinder {
     }
 
     private void examine(String name, IntPredicate tasks) {
-        Set<Integer> breaking = tasksByRule.get(RuleBroken.ruleOf(name));
+        Set<Integer> reportableIn = tasksByRule.get(RuleBroken.ruleOf(name));
         if (lab.rule(name).isEmpty() && lab.clause(name).isEmpty()) {
             List<String> known = Stream.concat(lab.rules().stream().map(Rule::id), lab.clauses().keySet().stream())
                     .distinct()
                     .sorted()
                     .toList();
-            add(name, lab + " has no such rule or clause" + NearestNames.suggest(name, known));
-        } else if (breaking != null && breaking.stream().noneMatch(tasks::test)) {
-            add(name, "the model does not report it for this task; name another task or rule");
+            addProblem(name, lab + " has no such rule or clause" + NearestNames.suggest(name, known));
+        } else if (reportableIn != null && reportableIn.stream().noneMatch(tasks::test)) {
+            addProblem(name, "the model does not report it for this task; name another task or rule");
         }
     }
 
-    private void add(String name, String reason) {
+    private void addProblem(String name, String reason) {
         problems.add(CallingCheck.place().orElse("a check of " + lab) + ": \"" + name + "\" is never judged, because "
                 + reason);
     }

@@ -30,7 +30,7 @@ final class CoverageRuns {
 
     CoverageRuns(LoadedSubject copy, long seed, KillSwitch killSwitch) {
         this.copy = copy;
-        this.player = new SamplePlayer(copy.wrapped((instances, part) -> recorded(instances)), seed, killSwitch);
+        this.player = new SamplePlayer(copy.wrapped((instances, part) -> withCoverage(instances)), seed, killSwitch);
     }
 
     /** The probes that the run reaches; empty if it has another outcome this time. */
@@ -58,15 +58,16 @@ final class CoverageRuns {
         return new CopyLostException();
     }
 
-    /** Records coverage only during calls. Turns off calls made ahead of time, which a local run would not make. */
-    private static Instances recorded(Instances instances) {
+    /** Records coverage only during calls. Turns off the sandbox's prefetched calls, which a local run lacks. */
+    private static Instances withCoverage(Instances instances) {
         return arguments -> {
-            InvocationHandler object = during(() -> instances.callByCall().make(arguments));
-            return (proxy, method, values) -> during(() -> object.invoke(proxy, method, values));
+            InvocationHandler object =
+                    withCoverageOn(() -> instances.callByCall().make(arguments));
+            return (proxy, method, values) -> withCoverageOn(() -> object.invoke(proxy, method, values));
         };
     }
 
-    private static <T> T during(GuardedObject.Call<T> call) throws Throwable {
+    private static <T> T withCoverageOn(GuardedObject.Call<T> call) throws Throwable {
         Coverage.beginCall();
         try {
             return call.make();

@@ -19,21 +19,21 @@ public final class Explainer {
     private final KillSwitch killSwitch;
     private final Replay replay;
     private final FailureStateReplay states;
-    private final SuspectSearch suspects;
+    private final SuspectSearch suspiciousLines;
 
     /** @param killSwitch the kill switch of the suite that ran the checks */
     public Explainer(CheckCatalogue catalogue, SuiteSettings settings, KillSwitch killSwitch) {
         this.killSwitch = killSwitch;
         this.replay = new Replay(catalogue, killSwitch);
         this.states = new FailureStateReplay(catalogue, settings);
-        this.suspects = new SuspectSearch(settings);
+        this.suspiciousLines = new SuspectSearch(settings);
     }
 
-    /** The same results, each failure with its shortest run. */
+    /** The results, with the run of each failure made as short as possible. */
     public List<CheckResult> minimised(LoadedSubject subject, List<CheckResult> results) {
         // What the subject prints here is in the diagrams, and must not reach the screen.
-        PrintedOutput dropped = new PrintedOutput();
-        try (dropped) {
+        PrintedOutput discardedOutput = new PrintedOutput();
+        try (discardedOutput) {
             return results.stream()
                     .map(result -> result.run().isPresent() ? minimised(subject, result) : result)
                     .toList();
@@ -53,7 +53,7 @@ public final class Explainer {
                 .orElse(failed);
     }
 
-    /** Adds the state after each call to the runs that the report draws. */
+    /** Adds the state after each call to the runs that the report shows as diagrams. */
     public GradeReport withStates(GradeReport report, LoadedSubject subject, List<CheckResult> results) {
         return states.addTo(report, subject, results);
     }
@@ -61,6 +61,6 @@ public final class Explainer {
     /** Adds the suspicious lines of the first failure, by comparing the failed runs with those that have passed. */
     public GradeReport withSuspects(
             GradeReport report, LoadedSubject subject, List<CheckResult> results, List<Sample> passed) {
-        return suspects.addTo(report, subject, results, passed);
+        return suspiciousLines.addTo(report, subject, results, passed);
     }
 }

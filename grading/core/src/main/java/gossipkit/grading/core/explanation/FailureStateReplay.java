@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Replays the failing runs that a report draws, to add the members' states or the calls of an imported test. */
+/** Replays the failing runs that a report shows, to add the members' states or the calls of an imported test. */
 final class FailureStateReplay {
 
     private final KillSwitch killSwitch;

@@ -19,8 +19,7 @@ public final class HistoryMinimisation {
     /** Counted in calls, since a limit in seconds would give other reports on other machines. */
     private static final int CALLS_MAX = 60_000;
 
-    /** What a run costs beside its calls, counted in calls. */
-    private static final int CALLS_OF_A_RUN = 5;
+    private static final int RUN_OVERHEAD_IN_CALLS = 5;
 
     private final SamplePlayer player;
     private final CheckInfo check;
@@ -28,11 +27,7 @@ public final class HistoryMinimisation {
     private final List<String> awkward = new ArrayList<>();
     private long callsLeft = CALLS_MAX;
 
-    /**
-     * The arguments of the shortest run.
-     *
-     * @param awkward descriptions of the edge-case values that the failure needs
-     */
+    /** The arguments of the shortest run. {@code awkward} describes the edge-case values that the failure needs. */
     public record Shortest(List<Object> arguments, List<String> awkward) {}
 
     public HistoryMinimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
@@ -49,12 +44,12 @@ public final class HistoryMinimisation {
         // The points are decided by now, so these calls need not fit into what the grade has left.
         Binding binding = player.bind(null);
         Optional<Shortest> shortest =
-                new HistoryMinimisation(player, failed.check(), failed.sample()).withSameMistake();
+                new HistoryMinimisation(player, failed.check(), failed.sample()).shortestWithSameMistake();
         binding.requireNoFault();
         return shortest;
     }
 
-    private Optional<Shortest> withSameMistake() {
+    private Optional<Shortest> shortestWithSameMistake() {
         return play(arguments)
                 .filter(wanted -> !wanted.isCostly())
                 .map(wanted ->
@@ -88,7 +83,7 @@ public final class HistoryMinimisation {
         long before = GuardedObject.calls();
         Optional<Diagnosis> found = player.play(check, candidate, null);
         player.subject().endRun();
-        callsLeft -= CALLS_OF_A_RUN + GuardedObject.calls() - before;
+        callsLeft -= RUN_OVERHEAD_IN_CALLS + GuardedObject.calls() - before;
         if (found.filter(Diagnosis::isCostly).isPresent()) {
             callsLeft = 0;
         }

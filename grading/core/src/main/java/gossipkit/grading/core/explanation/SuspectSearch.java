@@ -55,12 +55,7 @@ final class SuspectSearch {
         this.killSwitch = new KillSwitch(settings.tryLimit());
     }
 
-    /**
-     * Adds suspicious lines to the report's first failure, if that failure has a run to show.
-     *
-     * @param results the results from which the report was made
-     * @param passed the runs that passed
-     */
+    /** Adds suspicious lines to the report's first failure, if that failure has a run to show. */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, List<Sample> passed) {
         List<FailureGroup> groups = report.diagnosis().visibleGroups();
         List<CheckResult> failed = FailureGroup.checksOf(groups).stream()
@@ -81,14 +76,14 @@ final class SuspectSearch {
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
 
-    private static Suspects best(CoverageSpectrum spectrum, ProbedSubject probes, SubjectOrigin origin) {
+    private static Suspects mostSuspicious(CoverageSpectrum spectrum, ProbedSubject probes, SubjectOrigin origin) {
         SourceListing listing = new SourceListing(origin.sources().files());
         List<Place> lines = spectrum.rank(listing::isCandidate).stream()
                 .limit(Suspects.LINES_MAX)
                 .toList();
         List<String> methods = lines.stream().map(probes.methods()::get).toList();
-        boolean secret = SubjectFinder.isReferenceOrMutant(origin.sources().name());
-        return new Suspects(lines, methods, secret ? List.of() : listing.around(lines));
+        boolean hidesSource = SubjectFinder.isReferenceOrMutant(origin.sources().name());
+        return new Suspects(lines, methods, hidesSource ? List.of() : listing.around(lines));
     }
 
     /** Empty if the subject cannot run with probes. */
@@ -102,18 +97,18 @@ final class SuspectSearch {
             return Optional.empty();
         }
         CompiledSubject probed = probes.get().subject();
-        Bonus<CompiledSubject> second = bonus ? Bonus.of(probed) : Bonus.none();
+        Bonus<CompiledSubject> probedBonus = bonus ? Bonus.of(probed) : Bonus.none();
         // Suppresses the copy's duplicate output.
-        PrintedOutput dropped = new PrintedOutput();
-        try (dropped;
-                LoadedSubject copy = origin.loader().load(probed.with(second))) {
+        PrintedOutput discardedOutput = new PrintedOutput();
+        try (discardedOutput;
+                LoadedSubject copy = origin.loader().load(probed.with(probedBonus))) {
             if (bonus && copy.bonus().usable().isEmpty()) {
                 return Optional.empty();
             }
             copy.instances().skipStoppedTestsOf(subject.instances());
             long seed = evidence.shown().token().orElseThrow().seed();
             return spectrum(probes.get(), new CoverageRuns(copy, seed, killSwitch), evidence)
-                    .map(spectrum -> best(spectrum, probes.get(), origin));
+                    .map(spectrum -> mostSuspicious(spectrum, probes.get(), origin));
         } catch (Ungradable | CopyLostException tooLargeOrTooSlow) {
             return Optional.empty();
         } catch (GraderFault fault) {

@@ -20,12 +20,12 @@ record DroppedChecksRun(CheckCatalogue catalogue, SuiteSettings settings) {
     /** The graded results, followed by the results of the dropped checks of the same tasks. */
     List<CheckResult> after(List<CheckResult> graded, LoadedSubject subject, long seed) {
         List<CheckResult> dropped =
-                of(graded.stream().map(result -> result.check().item()), subject, seed);
+                runDropped(graded.stream().map(result -> result.check().item()), subject, seed);
         return Stream.concat(graded.stream().map(result -> retried(result, subject, seed)), dropped.stream())
                 .toList();
     }
 
-    private List<CheckResult> of(Stream<Item> tasks, LoadedSubject subject, long seed) {
+    private List<CheckResult> runDropped(Stream<Item> tasks, LoadedSubject subject, long seed) {
         List<CheckInfo> checks = tasks.distinct()
                 .filter(task -> !task.equals(Item.GUARANTEES))
                 .flatMap(catalogue::dropped)
@@ -57,6 +57,7 @@ record DroppedChecksRun(CheckCatalogue catalogue, SuiteSettings settings) {
         return again.passed() || again.outcome() == Outcome.FAILED && rowsOf(again) >= rowsOf(first) ? again : first;
     }
 
+    /** How many rows of the failed test still earn points. */
     private static int rowsOf(CheckResult failed) {
         return failed.failure().map(Failure::rows).orElse(0);
     }

@@ -23,6 +23,7 @@ final class GuaranteeRun {
 
     /** The results of the tasks, followed by those of the guarantees, which have a budget of their own. */
     SuiteResult after(SuiteResult ofTasks, LoadedSubject subject, long seed, Progress progress) {
+        // A guarantee that needs a later task is checked only once the learner has begun that task.
         List<CheckInfo> checks = catalogue.guarantees().stream()
                 .filter(check -> catalogue
                         .lab()
@@ -31,8 +32,8 @@ final class GuaranteeRun {
                         .orElse(true))
                 .toList();
         int all = ofTasks.checks().size() + catalogue.guarantees().size();
-        Progress onward = (done, total) -> progress.ended(all - total + done, all);
-        return SuiteResult.of(List.of(ofTasks, suite.runMore(subject, seed, checks, onward)));
+        Progress overallProgress = (done, total) -> progress.ended(all - total + done, all);
+        return SuiteResult.of(List.of(ofTasks, suite.runMore(subject, seed, checks, overallProgress)));
     }
 
     /** Whether the task has no TODO or passes its essential checks: learners leave TODOs in working code. */

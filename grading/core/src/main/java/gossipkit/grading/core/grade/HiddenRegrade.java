@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  */
 public final class HiddenRegrade {
 
-    /** A submission that comes closer to the limit of steps is graded in full. */
-    private static final double SHARE_MAX = 0.75;
+    /** A submission that uses this share of its steps, or more, is graded in full. */
+    private static final double STEP_BUDGET_SHARE_MAX = 0.75;
 
     private final Grader grader;
     private final GradeReport earlier;
@@ -59,7 +59,7 @@ public final class HiddenRegrade {
                         .noneMatch(check -> check.essential() || DeterminismRun.isNamed(check))
                 && report.verdict() == Verdict.GRADED
                 && report.bonusProblem().isEmpty()
-                && shareUsed < SHARE_MAX
+                && shareUsed < STEP_BUDGET_SHARE_MAX
                 && report.printed().isEmpty()
                 && report.allChecks().noneMatch(CheckReport::showsPrinted);
     }

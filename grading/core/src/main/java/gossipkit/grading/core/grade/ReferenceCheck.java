@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /** Verifies that a lab's reference gets full points, since every learner would lose what the reference loses. */
 public final class ReferenceCheck {
-    private final Path passes;
+    private final Path passFolder;
 
     /** A reason why the reference misses full points or a pass; {@code check} is empty if no check is the cause. */
     public record Loss(Optional<String> check, Failure failure) {
@@ -52,15 +52,13 @@ public final class ReferenceCheck {
         }
     }
 
-    /** @param passes a folder with an entry for each seed with which the reference has lost nothing */
-    ReferenceCheck(Path passes) {
-        this.passes = passes;
+    /** @param passFolder a folder with an entry for each seed with which the reference has lost nothing */
+    ReferenceCheck(Path passFolder) {
+        this.passFolder = passFolder;
     }
 
     /**
-     * Creates the check for a lab on this machine. Passes are stored in the user's cache.
-     *
-     * @param sandbox the name of the sandbox, unless the reference runs inside the grader
+     * Caches passes in the user's cache. {@code sandbox} names the sandbox; empty if the reference runs without one.
      */
     public static ReferenceCheck of(SubjectSources reference, CheckCatalogue checks, Optional<String> sandbox) {
         Lab lab = checks.lab();
@@ -76,7 +74,7 @@ public final class ReferenceCheck {
 
     /** Whether a pass with any seed is cached. */
     public boolean hasPassed() {
-        return Files.exists(passes);
+        return Files.exists(passFolder);
     }
 
     /** Runs the grade unless a pass is cached. A loss is never cached, since the machine may be its cause. */
@@ -96,14 +94,10 @@ public final class ReferenceCheck {
     }
 
     private File entry(Seed seed) {
-        return passes.resolve(new Sha256().add(seed.toString()).hex()).toFile();
+        return passFolder.resolve(new Sha256().add(seed.toString()).hex()).toFile();
     }
 
-    /**
-     * What the reference loses in the tasks, the bonus and the guarantees.
-     *
-     * @throws GraderFault if the grader or the machine has failed
-     */
+    /** What the reference loses in tasks, bonus and guarantees. Throws a {@link GraderFault} if grading breaks. */
     public static List<Loss> grade(
             Ungradable.Attempt<LoadedSubject> reference, CheckCatalogue checks, Seed seed, Progress progress) {
         try (LoadedSubject subject = reference.run()) {

@@ -36,7 +36,7 @@ public final class StepwiseGrader {
     private final Map<String, CheckReport> results = new TreeMap<>();
 
     private SharedRuns runsOfTasks = new SharedRuns();
-    private boolean tasksUsedOrder;
+    private boolean hasReadHashOrder;
 
     /** The grader must grade nothing else between the steps of a subject. */
     public StepwiseGrader(Grader grader) {
@@ -57,7 +57,7 @@ public final class StepwiseGrader {
      * @param subject newly loaded, from the same code as for the earlier tasks
      */
     public void beginTask(LoadedSubject subject, Item task) {
-        boolean needsCalls = tasksUsedOrder && catalogue.of(task).stream().anyMatch(DeterminismRun::isNamed);
+        boolean needsCalls = hasReadHashOrder && catalogue.of(task).stream().anyMatch(DeterminismRun::isNamed);
         suite.newSubjectInSteps(subject, catalogue.base(), needsCalls ? new SharedRuns() : runsOfTasks);
     }
 
@@ -71,12 +71,11 @@ public final class StepwiseGrader {
     }
 
     /**
-     * Grades one more task of the subject, check by check, so that the caller can stop early.
+     * Grades one more task of the subject, and asks {@code isCancelled} before each check.
      *
-     * @param stopped asked before each check; true cancels the grade
-     * @return as {@link Grader#grade} for that task; empty if it was stopped
+     * @return as {@link Grader#grade} for that task; empty if it was cancelled
      */
-    public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier stopped) {
+    public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier isCancelled) {
         Optional<Item> only = Optional.of(item);
         GradeReport report = grader.grade(
                 subject,
@@ -84,10 +83,10 @@ public final class StepwiseGrader {
                 only,
                 Progress.NONE,
                 () -> withEarlierRuns(SuiteResult.of(grader.runnable(subject, only).stream()
-                        .takeWhile(check -> !stopped.getAsBoolean())
+                        .takeWhile(check -> !isCancelled.getAsBoolean())
                         .map(check -> suite.runMore(subject, seed, List.of(check), Progress.NONE))
                         .toList())));
-        return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
+        return Optional.of(report).filter(whole -> !isCancelled.getAsBoolean());
     }
 
     /**
@@ -103,7 +102,7 @@ public final class StepwiseGrader {
                 Optional.of(check.item()),
                 Progress.NONE,
                 () -> suite.runMore(subject, seed, checks, Progress.NONE));
-        tasksUsedOrder |= subject.instances().observations().usedOrder();
+        hasReadHashOrder |= subject.instances().observations().usedOrder();
         if (report.verdict() != Verdict.GRADED) {
             // A shared run does not remember that it has reached forbidden code.
             runsOfTasks = new SharedRuns();

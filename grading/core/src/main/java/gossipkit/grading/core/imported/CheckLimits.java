@@ -19,12 +19,12 @@ public final class CheckLimits {
     /** The build writes this index file into a lab that has strict limits. */
     static final String STRICT_INDEX = "chosen-limit.txt";
 
-    private static final int SLOW_CALLS_FACTOR = 10;
+    private static final int LENIENT_CALLS_FACTOR = 10;
 
-    /** A timeout is not charged for the kit's own work, so a test's whole CPU time needs a limit too. */
+    /** A timeout excludes the kit's own work, so a test's total CPU time is limited too, to this many timeouts. */
     private static final int CPU_TIME_PER_TIMEOUT = 8;
 
-    private static final int TURNS_OF_TASK = 10;
+    private static final int TEST_LIMITS_PER_TASK = 10;
 
     /** The grader's own process starts without the optimising compiler. */
     private static final int LOCAL_TIME_FACTOR = 3;
@@ -47,12 +47,12 @@ public final class CheckLimits {
                 computing(lab, sandboxed).toMillis(),
                 timeout.orElse(0L) * CPU_TIME_PER_TIMEOUT * (sandboxed ? 1 : LOCAL_TIME_FACTOR));
         boolean timed = timeout.isPresent();
-        String task = timed ? check.id() : check.item().id() + (check.hidden() ? " hidden" : "");
+        String budgetKey = timed ? check.id() : check.item().id() + (check.hidden() ? " hidden" : "");
         return new CallLimits(
                 limits.steps(),
                 limits.calls(),
                 Optional.of(new CallLimits.Grading(
-                        task,
+                        budgetKey,
                         timed && sandboxed ? Long.MAX_VALUE : strict.steps(),
                         cpuMillis,
                         lab.weights().rows(check.id()).orElse(0),
@@ -69,7 +69,7 @@ public final class CheckLimits {
     }
 
     private static CallLimits widened(CallLimits strict, long steps) {
-        return new CallLimits(Math.max(strict.steps(), steps), strict.calls() * SLOW_CALLS_FACTOR);
+        return new CallLimits(Math.max(strict.steps(), steps), strict.calls() * LENIENT_CALLS_FACTOR);
     }
 
     /** The CPU time limit of a test without a timeout. */
@@ -81,11 +81,11 @@ public final class CheckLimits {
     /** The CPU time limit of a task in the sandbox, given the highest limit among its tests. */
     public static Duration computingOfTask(int limitFactor, Duration ofTest) {
         return Collections.max(
-                List.of(Limits.COMPUTING_OF_TASK.multipliedBy(limitFactor), ofTest.multipliedBy(TURNS_OF_TASK)));
+                List.of(Limits.COMPUTING_OF_TASK.multipliedBy(limitFactor), ofTest.multipliedBy(TEST_LIMITS_PER_TASK)));
     }
 
     /** The CPU time limit of a test with a timeout in the sandbox, for all its rows and repetitions. */
     static Duration computingOfTimedTest(CallLimits limits) {
-        return limits.computing(Duration.ZERO).multipliedBy(TURNS_OF_TASK + limits.rows());
+        return limits.computing(Duration.ZERO).multipliedBy(TEST_LIMITS_PER_TASK + limits.rows());
     }
 }

@@ -96,7 +96,7 @@ public final class CheckSandbox implements SubmissionHosting {
         return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars).movingTo(optimising), jars, budget);
     }
 
-    /** A process that plays sequences on one submission, or on any number of trusted classes. */
+    /** A process that plays call sequences on one submission, or on any number of trusted classes. */
     public SequenceProcess openForSequences() {
         return new SequenceProcess(new TestProcess(hosts, timeLimit(lab), jars), jars);
     }
@@ -106,9 +106,9 @@ public final class CheckSandbox implements SubmissionHosting {
         return new LinkedSubject(compiled, Optional.of(open(budget)));
     }
 
-    /** Whether the reference passes on this machine, with any seed. True without a course, which has the reference. */
+    /** Whether the reference passes on this machine, with any seed. True if no course provides the reference. */
     @Override
-    public boolean isFair(Supplier<CompiledSubject> reference, boolean manyGrades) {
+    public boolean canPassHere(Supplier<CompiledSubject> reference, boolean manyGrades) {
         if (!ActiveCourse.owns(lab.id())) {
             return true;
         }
@@ -159,7 +159,6 @@ public final class CheckSandbox implements SubmissionHosting {
         folder.close();
     }
 
-    /** Registers this sandbox with the service loader. */
     public static final class Provider implements SubmissionHosting.Kind {
         @Override
         public SubmissionHosting open(Lab lab, SubmissionHosting shared) {

@@ -19,18 +19,18 @@ import java.util.stream.Stream;
  * never runs a visible check again: the JDK's caches could carry hidden data into the report.
  */
 final class CheckSession implements LinkedSubject.Sandbox {
-    private final Supplier<TestProcess> starter;
+    private final Supplier<TestProcess> newProcess;
     private final Path jars;
     private final Budget budget;
     private TestProcess forVisible;
     private TestProcess forHidden;
     private TaskCpuTime timeOfTask = new TaskCpuTime();
     private CheckRequest running;
-    private Duration computed;
+    private Duration cpuTimeSoFar;
     private boolean servedOtherTask;
 
-    CheckSession(Supplier<TestProcess> starter, Path jars, Budget budget) {
-        this.starter = starter;
+    CheckSession(Supplier<TestProcess> newProcess, Path jars, Budget budget) {
+        this.newProcess = newProcess;
         this.jars = jars;
         this.budget = budget;
     }
@@ -46,9 +46,9 @@ final class CheckSession implements LinkedSubject.Sandbox {
         try {
             runWithinTask(subject, hidden, requests, listener);
         } catch (HostGone gone) {
-            boolean mayBeInnocent = servedOtherTask && gone.reason() == HostGone.Reason.CRASHED;
+            boolean mayBeOtherTasksFault = servedOtherTask && gone.reason() == HostGone.Reason.CRASHED;
             servedOtherTask = false;
-            if (!mayBeInnocent) {
+            if (!mayBeOtherTasksFault) {
                 throw gone;
             }
             // The static fields of another task may have taken up the memory.
@@ -64,7 +64,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
         time.expect(requests, subject.classes().limitFactor());
         requests.forEach(time::requireTimeFor);
         TestProcess process = process(hidden);
-        computed = process.computed();
+        cpuTimeSoFar = process.computed();
         try {
             process.loadChecks(subject.tests(hidden));
             process.use(subject.classes());
@@ -85,12 +85,12 @@ final class CheckSession implements LinkedSubject.Sandbox {
     }
 
     private void charge(TaskCpuTime time, TestProcess process) {
-        Duration before = computed;
-        computed = process.computed();
-        time.charge(running, computed.minus(before));
+        Duration before = cpuTimeSoFar;
+        cpuTimeSoFar = process.computed();
+        time.charge(running, cpuTimeSoFar.minus(before));
     }
 
-    /** A stopped call may have left threads and data behind in its process. */
+    /** Closes the processes if a limit was hit, since a stopped call may have left threads and data behind. */
     @Override
     public void beginTask() {
         timeOfTask = new TaskCpuTime();
@@ -106,7 +106,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
             forHidden = process(false);
             forVisible = null;
         } else if (!hidden && forVisible == null) {
-            forVisible = starter.get();
+            forVisible = newProcess.get();
         }
         return hidden ? forHidden : forVisible;
     }

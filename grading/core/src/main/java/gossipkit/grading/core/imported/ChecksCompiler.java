@@ -43,7 +43,7 @@ final class ChecksCompiler {
     private static final Javac JAVAC =
             new Javac(ToolProvider.getSystemJavaCompiler(), "-g", "-parameters", "-XDstringConcat=inline");
 
-    /** The tests that compiled without cuts. Many submissions, and most mutants, have the same declarations. */
+    /** The tests that compiled in full. Many submissions, and most mutants, have the same declarations. */
     private static final Map<Key, CompiledChecks.Classes> CACHE = new ConcurrentHashMap<>();
 
     private record Key(Project project, JavaRelease release, boolean hidden, String declarations) {}
@@ -71,19 +71,19 @@ final class ChecksCompiler {
         Sha256 hash = new Sha256();
         declarations.values().forEach(hash::addPart);
         Key key = new Key(lab.project(), lab.java(), hidden, hash.hex());
-        CompiledChecks.Classes known = CACHE.get(key);
-        if (known != null) {
-            return known;
+        CompiledChecks.Classes cached = CACHE.get(key);
+        if (cached != null) {
+            return cached;
         }
         MissingCodeExplainer missing = new MissingCodeExplainer(lab, subject.values());
-        CompileErrorPruner cuts = CompileErrorPruner.ofChecks(tests, error -> missing.explain(error, "the test"));
-        SortedMap<String, byte[]> classes = compileWithCuts(cuts, names);
+        CompileErrorPruner pruner = CompileErrorPruner.ofChecks(tests, error -> missing.explain(error, "the test"));
+        SortedMap<String, byte[]> classes = compileWithCuts(pruner, names);
         if (lab.project().outline().includeDisabled()) {
             classes.replaceAll((type, bytes) -> Instrumentation.enabled(bytes));
         }
-        prepare(classes);
-        CompiledChecks.Classes compiled = new CompiledChecks.Classes(classes, cuts.removed());
-        if (cuts.files().equals(tests)) {
+        instrument(classes);
+        CompiledChecks.Classes compiled = new CompiledChecks.Classes(classes, pruner.removed());
+        if (pruner.files().equals(tests)) {
             if (CACHE.size() >= CACHED_MAX) {
                 CACHE.clear();
             }
@@ -94,19 +94,20 @@ final class ChecksCompiler {
 
     /** Compiles tests that are not part of the lab. A method that does not compile fails alone. */
     SortedMap<String, byte[]> compileFurther(SortedMap<String, String> tests) throws Ungradable {
-        CompileErrorPruner cuts = CompileErrorPruner.ofChecks(tests, CompilerMessages.Located::text);
-        SortedMap<String, byte[]> classes = compileWithCuts(cuts, ReservedNames.of(lab.project()));
-        prepare(classes);
+        CompileErrorPruner pruner = CompileErrorPruner.ofChecks(tests, CompilerMessages.Located::text);
+        SortedMap<String, byte[]> classes = compileWithCuts(pruner, ReservedNames.of(lab.project()));
+        instrument(classes);
         return classes;
     }
 
-    SortedMap<String, byte[]> compileWithCuts(CompileErrorPruner cuts, ReservedNames names) throws Ungradable {
+    /** Cuts out the code with errors and compiles again, until the rest compiles. */
+    SortedMap<String, byte[]> compileWithCuts(CompileErrorPruner pruner, ReservedNames names) throws Ungradable {
         while (true) {
             CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
             try {
-                return compileOnce(cuts.files(), names.enforcer(subject.keySet()), messages);
+                return compileOnce(pruner.files(), names.enforcer(subject.keySet()), messages);
             } catch (Ungradable why) {
-                if (!cuts.cut(messages.located())) {
+                if (!pruner.cut(messages.located())) {
                     throw new Ungradable(
                             why.verdict(), name, "javac fails when it compiles the tests against your classes");
                 }
@@ -131,7 +132,7 @@ final class ChecksCompiler {
                 messages);
     }
 
-    private void prepare(Map<String, byte[]> tests) {
+    private void instrument(Map<String, byte[]> tests) {
         JdkSimulation simulated = SimulatedEffects.of(lab).ofTests();
         tests.replaceAll((type, bytes) ->
                 StandIns.hashesIn(Instrumentation.metered(Instrumentation.untimed(simulated.in(bytes)))));

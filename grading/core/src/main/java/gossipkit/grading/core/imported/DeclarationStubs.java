@@ -23,14 +23,14 @@ public final class DeclarationStubs {
 
     private final Map<String, byte[]> classes;
     private final Set<String> words;
-    private final boolean secret;
+    private final boolean forHandout;
     private final Set<String> reached = new HashSet<>();
-    private final Deque<String> open = new ArrayDeque<>();
+    private final Deque<String> pending = new ArrayDeque<>();
 
-    private DeclarationStubs(Map<String, byte[]> classes, Set<String> words, boolean secret) {
+    private DeclarationStubs(Map<String, byte[]> classes, Set<String> words, boolean forHandout) {
         this.classes = classes;
         this.words = words;
-        this.secret = secret;
+        this.forHandout = forHandout;
     }
 
     /** Strips the classes whose names are among the tests' words, and the classes that their declarations name. */
@@ -48,8 +48,8 @@ public final class DeclarationStubs {
                 .filter(name -> words.contains(name.replaceFirst(".*[.$]", "")))
                 .forEach(name -> reach(name.replace('.', '/')));
         List<ClassNode> types = new ArrayList<>();
-        while (!open.isEmpty()) {
-            types.add(declare(open.remove()));
+        while (!pending.isEmpty()) {
+            types.add(stubOf(pending.remove()));
         }
         SortedMap<String, byte[]> declarations = new TreeMap<>();
         for (ClassNode type : types) {
@@ -63,17 +63,17 @@ public final class DeclarationStubs {
 
     private void reach(String internalName) {
         if (reached.add(internalName) && classes.containsKey(internalName.replace('/', '.'))) {
-            open.add(internalName.replace('/', '.'));
+            pending.add(internalName.replace('/', '.'));
             reach(internalName.replaceFirst("\\$[^$]*$", ""));
         }
     }
 
-    private ClassNode declare(String name) {
+    private ClassNode stubOf(String name) {
         ClassNode type = new ClassNode();
         new ClassReader(classes.get(name)).accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         type.nestMembers = null;
         type.fields.removeIf(field -> !words.contains(field.name) && (field.access & Opcodes.ACC_ENUM) == 0
-                || secret && Modifier.isPrivate(field.access));
+                || forHandout && Modifier.isPrivate(field.access));
         type.methods.removeIf(method -> !keeps(method));
         type.methods.forEach(DeclarationStubs::addEmptyBody);
         reachTypesIn(type);
@@ -92,10 +92,10 @@ public final class DeclarationStubs {
         boolean isNamed = words.contains(method.name) || method.name.equals("<init>");
         if (Modifier.isPrivate(method.access)) {
             // A private method is kept only so that javac can report that it is private.
-            return isNamed && !secret;
+            return isNamed && !forHandout;
         }
         int inheritable = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED | Opcodes.ACC_ABSTRACT;
-        return isNamed || (method.access & inheritable) != 0 || !secret && !Modifier.isStatic(method.access);
+        return isNamed || (method.access & inheritable) != 0 || !forHandout && !Modifier.isStatic(method.access);
     }
 
     /** Skips the list of inner classes, which also names classes that only method bodies use. */

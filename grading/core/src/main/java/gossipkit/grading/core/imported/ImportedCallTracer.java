@@ -28,17 +28,17 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
     private static final int FOLDED_CALLS_MIN = 4;
 
     /** Adds the calls that a rerun of the test records. A hidden test, or one that ends differently, gets none. */
-    CheckResult addTo(CheckResult shown) {
-        if (shown.check().hidden()) {
-            return shown;
+    CheckResult addTo(CheckResult result) {
+        if (result.check().hidden()) {
+            return result;
         }
-        Trace trace = trace(shown);
+        Trace trace = trace(result);
         List<Event> events = new ArrayList<>();
         List<RecordedCall> calls = new ArrayList<>();
-        int dropped = trace.calls() - trace.lines().size();
+        int omittedCalls = trace.calls() - trace.lines().size();
         int shownUpTo = 0;
         for (String line : trace.lines()) {
-            int number = dropped + calls.size() + 1;
+            int number = omittedCalls + calls.size() + 1;
             if (number > shownUpTo) {
                 shownUpTo = number + foldedAfter(trace.lines(), calls.size());
                 String repeats = shownUpTo > number ? " (the same up to call " + shownUpTo + ")" : "";
@@ -48,8 +48,8 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
             calls.add(new RecordedCall(
                     number, trace.before() + number, moment, 0, "", List.of(), Optional.empty(), Optional.empty()));
         }
-        Story story = new Story("", Diagram.CALLS, events, dropped, trace.calls(), Story.Prelude.NONE);
-        return calls.isEmpty() ? shown : shown.withRun(() -> story).withCalls(calls);
+        Story story = new Story("", Diagram.CALLS, events, omittedCalls, trace.calls(), Story.Prelude.NONE);
+        return calls.isEmpty() ? result : result.withRun(() -> story).withCalls(calls);
     }
 
     /** How many identical calls after {@code index} are folded into its row. The last call keeps its own row. */
@@ -61,23 +61,23 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
     }
 
     /** The calls that led to a result; none if its run cannot be repeated. */
-    public Trace trace(CheckResult shown) {
+    public Trace trace(CheckResult result) {
         // A result has no run if its process or thread was lost.
-        if (shown.run().isEmpty() || killSwitch.hasHadEnough()) {
+        if (result.run().isEmpty() || killSwitch.hasHadEnough()) {
             return Trace.NONE;
         }
         Ending first = ((LinkedSubject) subject.instances())
                 .lastEndings()
-                .get(shown.check().id());
+                .get(result.check().id());
         if (first != null && first.message().equals(CallMeter.TOO_SLOW)) {
             // The last call differs from run to run, and a rerun would wait for the whole timeout again.
             return Trace.NONE;
         }
         try {
-            CheckAnswer again = repeat(shown);
+            CheckAnswer again = repeat(result);
             boolean same = first != null
-                    && text(first).equals(text(again.ending()))
-                    && shown.passed() == (again.ending().kind() == CheckAnswer.Kind.PASSED);
+                    && comparableText(first).equals(comparableText(again.ending()))
+                    && result.passed() == (again.ending().kind() == CheckAnswer.Kind.PASSED);
             return same && again.trace().lines().size() <= Trace.LINES_MAX ? again.trace() : Trace.NONE;
         } catch (HostGone givenUp) {
             return Trace.NONE;
@@ -89,27 +89,27 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
     }
 
     /** Repeats the run in this process, and stops a debugger in a call, counted from 1 over all cases of the test. */
-    public void debug(CheckResult shown, int call) {
+    public void debug(CheckResult result, int call) {
         ((LinkedSubject) subject.instances())
-                .answers(shown.token().orElseThrow().seed())
+                .answers(result.token().orElseThrow().seed())
                 .keySet()
                 .removeIf(CheckRequest::traced);
-        CheckRunner.debug(shown.check().testName(), call);
-        System.out.print(new String(repeat(shown).printed(), StandardCharsets.UTF_8));
+        CheckRunner.debug(result.check().testName(), call);
+        System.out.print(new String(repeat(result).printed(), StandardCharsets.UTF_8));
     }
 
-    private CheckAnswer repeat(CheckResult shown) {
-        long seed = shown.token().orElseThrow().seed();
+    private CheckAnswer repeat(CheckResult result) {
+        long seed = result.token().orElseThrow().seed();
         return Rerun.of(subject.lab())
                 .answer(
-                        shown.check().lab(),
+                        result.check().lab(),
                         (LinkedSubject) subject.instances(),
-                        linked -> ImportedRun.classRun(shown.check(), linked, seed, killSwitch)
+                        linked -> ImportedRun.classRun(result.check(), linked, seed, killSwitch)
                                 .traced(SuiteSettings.explaining().shrinkTriesMax()));
     }
 
     /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */
-    private static String text(Ending ending) {
+    private static String comparableText(Ending ending) {
         return TestFailure.text(ending.message(), ending.testPlace().text()).replaceAll("<local\\d+>", "");
     }
 }

@@ -33,9 +33,8 @@ import org.objectweb.asm.Opcodes;
 record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     /** The tests are compiled too, several times if parts of them must be cut. */
-    private static final int TIME_FACTOR = 4;
+    private static final int COMPILE_TIME_FACTOR = 4;
 
-    /** Registers this kind of lab with the service loader. */
     public static final class Provider implements Factory {
         @Override
         public LabKind apply(Lab lab) {
@@ -96,7 +95,7 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     @Override
     public Duration timeToCompile() {
-        return Limits.COMPILING.multipliedBy(TIME_FACTOR);
+        return Limits.COMPILING.multipliedBy(COMPILE_TIME_FACTOR);
     }
 
     @Override

@@ -43,7 +43,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 public final class ImportedRun implements RunKind {
 
     /** Extra time for each test: a slow one first runs without the optimising compiler, and restarts in a new process. */
-    private static final Duration RESTART = Duration.ofSeconds(5);
+    private static final Duration RESTART_TIME = Duration.ofSeconds(5);
 
     private static final String PASSES_ALONE =
             "This test passes when it runs alone. Probably an earlier test of its class"
@@ -109,10 +109,10 @@ public final class ImportedRun implements RunKind {
         if (answer.ending().kind() == Kind.FORBIDDEN) {
             subject.reachedForbidden(answer.ending().message());
         }
-        boolean explains = shrinkTries > 0 && TestClassRun.isShared(check);
+        boolean addsAloneHint = shrinkTries > 0 && TestClassRun.isShared(check);
         return RowCredit.addTo(diagnosis(answer.ending()), check, answer.rows())
                 .map(found -> shrinkTries > 0 || found.isLoss() ? withStatement(found, check, answer.ending()) : found)
-                .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
+                .map(found -> addsAloneHint && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
     }
 
     private static Diagnosis withStatement(Diagnosis found, CheckInfo check, Ending ending) {
@@ -197,16 +197,17 @@ public final class ImportedRun implements RunKind {
         Duration shared = Duration.ZERO;
         Duration timed = Duration.ZERO;
         for (CheckInfo check : checks) {
+            // Tests without a timeout share the CPU limit of the task. Each test with a timeout adds its own.
             CallLimits limits = CheckLimits.of(check, true);
-            Duration turn = limits.computing(Duration.ZERO);
-            Duration turns = turn.multipliedBy(Math.max(1, limits.rows())).plus(RESTART);
-            longest = Collections.max(List.of(longest, turn));
+            Duration oneRun = limits.computing(Duration.ZERO);
+            Duration allRows = oneRun.multipliedBy(Math.max(1, limits.rows())).plus(RESTART_TIME);
+            longest = Collections.max(List.of(longest, oneRun));
             if (!limits.isTimed()) {
-                shared = shared.plus(turns);
+                shared = shared.plus(allRows);
             } else if (limits.rows() == 0 && hasRows(check)) {
-                timed = timed.plus(CheckLimits.computingOfTimedTest(limits)).plus(turn);
+                timed = timed.plus(CheckLimits.computingOfTimedTest(limits)).plus(oneRun);
             } else {
-                timed = timed.plus(turns);
+                timed = timed.plus(allRows);
             }
         }
         Duration ofTask =

@@ -40,14 +40,14 @@ record ImportedTestScope(Lab lab) implements TestScope {
 
     @Override
     public Gate gate() {
-        JdkSimulation ofTeacher = SimulatedEffects.of(lab).ofTests();
+        JdkSimulation testSimulation = SimulatedEffects.of(lab).ofTests();
         List<String> types = new ArrayList<>(JdkSimulation.STREAMS.types());
         types.addAll(lab.project().outline().types());
-        types.addAll(ofTeacher.types());
-        if (ofTeacher == JdkSimulation.FILES) {
+        types.addAll(testSimulation.types());
+        if (testSimulation == JdkSimulation.FILES) {
             types.add(JunitFileRedirect.FOLDER_RULE);
         }
-        return ofTeacher.allowedBy(Gate.forTests(lab.vocabulary(), types, Trap.class));
+        return testSimulation.allowedBy(Gate.forTests(lab.vocabulary(), types, Trap.class));
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class JunitFileRedirect {
     /** Tests that name this class get a redirected copy of it. */
     public static final String FOLDER_RULE = "org.junit.rules.TemporaryFolder";
 
-    private static final Set<Type> CONVERTED = Set.of(Type.getType(File.class), Type.getType(Path.class));
+    private static final Set<Type> FILE_TYPES = Set.of(Type.getType(File.class), Type.getType(Path.class));
 
     private JunitFileRedirect() {}
 
@@ -32,7 +32,7 @@ public final class JunitFileRedirect {
                 type -> type.methods.stream()
                         .filter(method -> method.visibleAnnotations != null && method.instructions.size() > 0)
                         .forEach(method -> {
-                            adoptParameters(method);
+                            redirectFileParameters(method);
                             method.visibleAnnotations.forEach(JunitFileRedirect::readAsResources);
                         })));
         if (SimulatedEffects.mention(tests, FOLDER_RULE)) {
@@ -43,11 +43,12 @@ public final class JunitFileRedirect {
         }
     }
 
-    private static void adoptParameters(MethodNode method) {
+    /** Makes the method begin by passing each File and Path parameter through {@code PathCalls.adopted}. */
+    private static void redirectFileParameters(MethodNode method) {
         MethodNode code = new MethodNode();
         int slot = Modifier.isStatic(method.access) ? 0 : 1;
         for (Type parameter : Type.getArgumentTypes(method.desc)) {
-            if (CONVERTED.contains(parameter)) {
+            if (FILE_TYPES.contains(parameter)) {
                 code.visitVarInsn(Opcodes.ALOAD, slot);
                 code.visitMethodInsn(
                         Opcodes.INVOKESTATIC,

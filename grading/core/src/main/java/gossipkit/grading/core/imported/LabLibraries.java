@@ -32,17 +32,16 @@ import org.objectweb.asm.tree.MethodNode;
 /** The jars that code in an imported lab may call. On first use, a class is gated and made to count its steps. */
 public final class LabLibraries {
 
-    private static final Map<Project, LabLibraries> READ = new ConcurrentHashMap<>();
-    private static final Map<Project, LabLibraries> READ_FOR_TESTS = new ConcurrentHashMap<>();
+    private static final Map<Project, LabLibraries> CACHE = new ConcurrentHashMap<>();
+    private static final Map<Project, LabLibraries> CACHE_FOR_OWN_TESTS = new ConcurrentHashMap<>();
     private static final String CLASS = ".class";
 
-    /** The offset of the major version in a class file. */
-    private static final int VERSION_AT = 6;
+    private static final int MAJOR_VERSION_OFFSET = 6;
 
     private final Lab lab;
     private final Map<String, byte[]> originals = new HashMap<>();
     private final Map<String, byte[]> gated = new HashMap<>();
-    private final Map<String, byte[]> counted = new HashMap<>();
+    private final Map<String, byte[]> stepCounting = new HashMap<>();
 
     LabLibraries(Lab lab) {
         this(lab, lab.project().libraries());
@@ -66,12 +65,12 @@ public final class LabLibraries {
     }
 
     public static LabLibraries of(Lab lab) {
-        return READ.computeIfAbsent(lab.project(), first -> new LabLibraries(lab));
+        return CACHE.computeIfAbsent(lab.project(), first -> new LabLibraries(lab));
     }
 
     /** The libraries that learners' own tests may call, except those for which the gate has a list of types. */
     static LabLibraries ofOwnTests(Lab lab) {
-        return READ_FOR_TESTS.computeIfAbsent(lab.project(), project -> {
+        return CACHE_FOR_OWN_TESTS.computeIfAbsent(lab.project(), project -> {
             LabLibraries all = new LabLibraries(lab, project.librariesOfOwnTests());
             // Truth must see the same Guava classes as the tests.
             boolean hasTruth = TestLibrary.offeredIn(lab).contains(TestLibrary.TRUTH);
@@ -97,11 +96,11 @@ public final class LabLibraries {
     /** The library classes that {@code users} need, gated and counting their steps. */
     synchronized SortedMap<String, byte[]> linkedFor(Map<String, byte[]> users) {
         SortedMap<String, byte[]> used = gatedFor(users);
-        used.replaceAll((name, bytes) -> counted.computeIfAbsent(name, first -> {
+        used.replaceAll((name, bytes) -> stepCounting.computeIfAbsent(name, first -> {
             // The kit's code loads class constants, which came with Java 5.
             int version = Math.max(
                     Opcodes.V1_5,
-                    ByteBuffer.wrap(originals.getOrDefault(name, bytes)).getShort(VERSION_AT));
+                    ByteBuffer.wrap(originals.getOrDefault(name, bytes)).getShort(MAJOR_VERSION_OFFSET));
             return Instrumentation.counted(ClassFiles.edited(bytes, type -> type.version = version));
         }));
         return used;
@@ -112,7 +111,7 @@ public final class LabLibraries {
         SortedMap<String, byte[]> used = reachedFrom(users);
         if (!gated.keySet().containsAll(used.keySet())) {
             JdkSimulation simulated = SimulatedEffects.of(lab).ofSubmissions();
-            used.replaceAll((name, bytes) -> simulated.in(ClassFiles.edited(bytes, LabLibraries::prepare)));
+            used.replaceAll((name, bytes) -> simulated.in(ClassFiles.edited(bytes, LabLibraries::prepareForGate)));
             Gate gate = SimulatedEffects.gate(lab).inLibrary();
             SortedMap<String, byte[]> rewritten = gate.rewrite(used);
             gate.violations(rewritten).stream().findFirst().ifPresent(violation -> {
@@ -127,7 +126,7 @@ public final class LabLibraries {
      * Removes line numbers, so that a report names the learner's line that called the library. Also raises the class
      * version: the gate refuses old versions only so that members cannot share a field, and this lab has no members.
      */
-    private static void prepare(ClassNode type) {
+    private static void prepareForGate(ClassNode type) {
         type.version = Opcodes.V17;
         type.access &= ~Opcodes.ACC_SUPER;
         type.attrs = null;
@@ -145,19 +144,19 @@ public final class LabLibraries {
 
     private static SortedMap<String, byte[]> reached(Map<String, byte[]> users, Map<String, byte[]> library) {
         SortedMap<String, byte[]> found = new TreeMap<>();
-        Deque<byte[]> open = new ArrayDeque<>(library.isEmpty() ? List.of() : users.values());
+        Deque<byte[]> pending = new ArrayDeque<>(library.isEmpty() ? List.of() : users.values());
         Remapper names = new Remapper(Opcodes.ASM9) {
             @Override
             public String map(String internalName) {
                 String name = internalName.replace('/', '.');
                 if (library.containsKey(name) && found.put(name, library.get(name)) == null) {
-                    open.add(library.get(name));
+                    pending.add(library.get(name));
                 }
                 return internalName;
             }
         };
-        while (!open.isEmpty()) {
-            new ClassReader(open.remove()).accept(new ClassRemapper(new ClassNode(), names), 0);
+        while (!pending.isEmpty()) {
+            new ClassReader(pending.remove()).accept(new ClassRemapper(new ClassNode(), names), 0);
         }
         return found;
     }

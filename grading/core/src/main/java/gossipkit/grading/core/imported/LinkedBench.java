@@ -42,7 +42,7 @@ final class LinkedBench {
                 metered.put(
                         name,
                         ClassFiles.edited(
-                                ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableRule));
+                                ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableTimeoutRule));
             }
         }
         if (SimulatedEffects.of(lab).ofTests() == JdkSimulation.FILES) {
@@ -58,8 +58,8 @@ final class LinkedBench {
         process.use(link(lab, lab.project().declarations()));
     }
 
-    /** Disables JUnit 4's {@code Timeout} rule, which would give a test another thread and the real clock. */
-    private static void disableRule(ClassNode rule) {
+    /** JUnit 4's {@code Timeout} rule would give a test another thread and the real clock. */
+    private static void disableTimeoutRule(ClassNode rule) {
         rule.methods.stream()
                 .filter(method -> method.name.equals("createFailOnTimeoutStatement"))
                 .forEach(method -> {
@@ -91,7 +91,6 @@ final class LinkedBench {
         return usesMockito ? GuardedMockito.extensible(classFile) : classFile;
     }
 
-    /** Registers this class with the service loader. */
     public static final class Provider implements TestConnector {
         @Override
         public Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret) {

@@ -32,7 +32,7 @@ public final class LinkedSubject implements Instances {
     private final Map<String, Ending> lastEndings = new HashMap<>();
     private final Map<String, CallLimits> limits = new HashMap<>();
     private HangCounter hangs = new HangCounter();
-    private boolean mutant;
+    private boolean isMutant;
     private boolean includesDropped;
     private LinkedSubject relinked;
     private long seedOfAnswers;
@@ -53,13 +53,13 @@ public final class LinkedSubject implements Instances {
         void close();
     }
 
-    /** Links a submission, to run in that sandbox or else in this process. */
+    /** Links a submission with its libraries, to run in the sandbox or else in this process. */
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
         this.classes = SubmissionLinker.link(
                 compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
         this.compiled = compiled;
         this.sandbox = sandbox;
-        this.mutant = compiled.name().startsWith(KnownMutant.PREFIX);
+        this.isMutant = compiled.name().startsWith(KnownMutant.PREFIX);
     }
 
     /** A changed copy in the same sandbox, or this subject if the change is empty. Only the first call computes it. */
@@ -111,7 +111,7 @@ public final class LinkedSubject implements Instances {
     /** A mutant gets no points, so all its tasks count as one. */
     @Override
     public void beginTask() {
-        if (!mutant) {
+        if (!isMutant) {
             hangs = new HangCounter();
             sandbox.ifPresent(Sandbox::beginTask);
             if (relinked != null) {
@@ -136,11 +136,11 @@ public final class LinkedSubject implements Instances {
 
     @Override
     public void limitAsMutant() {
-        mutant = true;
+        isMutant = true;
     }
 
     CallLimits limitsOf(CheckInfo check) {
-        return mutant
+        return isMutant
                 ? CallLimits.times(classes.limitFactor())
                 : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check, sandbox.isPresent()));
     }
@@ -150,7 +150,6 @@ public final class LinkedSubject implements Instances {
         return sandbox;
     }
 
-    /** Records that the submission reached forbidden code during a check. */
     public void reachedForbidden(String message) {
         observations = observations.withForbiddenCall(message);
     }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** Runs the checks of an imported lab in the grader's own process, without a sandbox. */
 record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
     /** The kill switches for labs with a higher time limit. Each has a thread, so they are reused. */
-    private static final Map<Duration, KillSwitch> SLOWER = new HashMap<>();
+    private static final Map<Duration, KillSwitch> BY_TIME_LIMIT = new HashMap<>();
 
     @Override
     public Path resources(boolean hidden) {
@@ -31,7 +31,7 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
             LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener) {
         Duration limit = CheckSandbox.timeLimit(lab);
         KillSwitch killSwitch =
-                limit.compareTo(KillSwitch.limit()) > 0 ? SLOWER.computeIfAbsent(limit, KillSwitch::new) : usual;
+                limit.compareTo(KillSwitch.limit()) > 0 ? BY_TIME_LIMIT.computeIfAbsent(limit, KillSwitch::new) : usual;
         Stopwatch stopwatch = new Stopwatch();
         Supplier<Boolean> run = () -> {
             CheckRunner.run(

@@ -43,28 +43,32 @@ final class MissingCodeExplainer {
                 .forEach(type -> classes.put(type.name.replaceFirst(".*[/$]", ""), type));
     }
 
-    /** @param user the code that has the error, such as {@code the test} */
-    String explain(CompilerMessages.Located error, String user) {
+    /** @param caller names the code that has the error, such as {@code the test} */
+    String explain(CompilerMessages.Located error, String caller) {
         String message = PACKAGE.matcher(error.message()).replaceAll("").replace("<nulltype>", "null");
         Matcher call = NOT_APPLICABLE.matcher(message);
         Matcher access = NO_ACCESS.matcher(message);
         if (access.lookingAt()) {
             return access.group("member") + " is " + access.group("access") + " in " + access.group("owner") + ", so "
-                    + user + " cannot use it";
+                    + caller + " cannot use it";
         } else if (call.lookingAt() && !isOfLearner(call.group("owner"))) {
-            return user + " cannot call " + call.group("name")
+            return caller + " cannot call " + call.group("name")
                     + "(...) with the types that your code declares: compare your return types with the starter's";
         } else if (call.lookingAt()) {
             return "the %s %s takes (%s), but %s passes (%s)"
                     .formatted(
-                            call.group("kind"), call.group("name"), call.group("declared"), user, call.group("passed"))
+                            call.group("kind"),
+                            call.group("name"),
+                            call.group("declared"),
+                            caller,
+                            call.group("passed"))
                     .replace("(no arguments)", "no arguments");
         }
         Matcher symbol = NO_SYMBOL.matcher(message);
         Optional<String> missing = symbol.lookingAt()
                 ? missingSymbol(symbol, error)
                 : error.unknownName().flatMap(this::missingClass);
-        return missing.orElse(user + " does not compile with your code: "
+        return missing.orElse(caller + " does not compile with your code: "
                 + PACKAGE.matcher(error.text()).replaceAll(""));
     }
 
@@ -80,14 +84,14 @@ final class MissingCodeExplainer {
                             .noneMatch(name::equals);
             return missingClass(name)
                     .or(() -> Optional.of("your code does not declare " + name
-                                    + nearName(name, classes.values().stream().flatMap(MissingCodeExplainer::namesIn)))
+                                    + typoHint(name, classes.values().stream().flatMap(MissingCodeExplainer::namesIn)))
                             .filter(sentence -> standsAlone));
         }
         Stream<String> members = Stream.ofNullable(classes.get(owner)).flatMap(MissingCodeExplainer::namesIn);
         if (parameters != null) {
-            return Optional.of(owner + " has no method " + name + parameters + nearName(name, members));
+            return Optional.of(owner + " has no method " + name + parameters + typoHint(name, members));
         }
-        return Optional.of(owner + " does not declare " + name + nearName(name, members));
+        return Optional.of(owner + " does not declare " + name + typoHint(name, members));
     }
 
     private static Stream<String> namesIn(ClassNode type) {
@@ -112,17 +116,17 @@ final class MissingCodeExplainer {
     private Optional<String> missingClass(String name) {
         return Optional.of(name)
                 .filter(type -> isRequired(type) && !classes.containsKey(type))
-                .map(type -> "your code has no class " + name + nearName(name, classes.keySet().stream()));
+                .map(type -> "your code has no class " + name + typoHint(name, classes.keySet().stream()));
     }
 
     /** Suggests a declared name that may be a typo of {@code wanted}. A name that the tests use is no typo. */
-    private String nearName(String wanted, Stream<String> declared) {
+    private String typoHint(String wanted, Stream<String> declared) {
         Set<String> used = new HashSet<>();
         lab.project().tests(false).values().forEach(text -> used.addAll(JavaLexer.tokens(text)));
-        List<String> spare = declared.filter(
+        List<String> unusedNames = declared.filter(
                         name -> SourceVersion.isIdentifier(name) && !used.contains(name) && !name.equals(wanted))
                 .toList();
-        return NearestNames.typoOf(wanted, spare)
+        return NearestNames.typoOf(wanted, unusedNames)
                 .map(near -> ". It has " + near + ": should that be " + wanted + "?")
                 .orElse("");
     }

@@ -28,29 +28,30 @@ import java.util.stream.Collectors;
 public final class PackageRelocation {
 
     private final ProjectOutline project;
-    private final NavigableSet<String> from;
+    private final NavigableSet<String> oldPackages;
 
-    /** The full name of each type that has a fixed place, by its simple name. */
-    private final SortedMap<String, String> names = new TreeMap<>();
+    /** The full name of each type that the project's outline lists, by its simple name. */
+    private final SortedMap<String, String> fullNames = new TreeMap<>();
 
-    private PackageRelocation(ProjectOutline project, Collection<String> from) {
+    private PackageRelocation(ProjectOutline project, Collection<String> oldPackages) {
         this.project = project;
-        this.from = new TreeSet<>(from);
-        project.types().forEach(type -> names.putIfAbsent(ClassFiles.simpleName(type), type));
-        names.put(ClassFiles.simpleName(project.mainClass()), project.mainClass());
+        this.oldPackages = new TreeSet<>(oldPackages);
+        project.types().forEach(type -> fullNames.putIfAbsent(ClassFiles.simpleName(type), type));
+        fullNames.put(ClassFiles.simpleName(project.mainClass()), project.mainClass());
     }
 
     /** The relocation for submissions. */
     static PackageRelocation of(Lab lab) {
 
         ProjectOutline project = lab.project().outline();
-        List<String> from = new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), "gossipkit.solution." + lab));
+        List<String> oldPackages =
+                new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), "gossipkit.solution." + lab));
         if (!project.converted()) {
-            from.add(lab.vocabulary());
+            oldPackages.add(lab.vocabulary());
         }
-        from.remove(project.mainPackage());
-        from.addAll(project.otherPackages());
-        return new PackageRelocation(project, from);
+        oldPackages.remove(project.mainPackage());
+        oldPackages.addAll(project.otherPackages());
+        return new PackageRelocation(project, oldPackages);
     }
 
     /** The relocation for checks that are written in the kit's packages. */
@@ -64,7 +65,7 @@ public final class PackageRelocation {
         if (file.packageName().isEmpty()) {
             return Collections.disjoint(file.types(), project.types());
         }
-        return from.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
+        return oldPackages.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
     }
 
     /** The full names that the types of a file have after the move. */
@@ -77,7 +78,7 @@ public final class PackageRelocation {
 
     private String targetOf(SourceOutline file) {
         return project.types().stream()
-                .filter(type -> file.types().contains(ClassFiles.simpleName(type)) && names.containsValue(type))
+                .filter(type -> file.types().contains(ClassFiles.simpleName(type)) && fullNames.containsValue(type))
                 .findFirst()
                 .map(ClassFiles::packageName)
                 .orElse(project.mainPackage());
@@ -88,7 +89,7 @@ public final class PackageRelocation {
         SortedMap<String, String> moved = new TreeMap<>(files);
 
         PackageRelocation relocation = of(lab);
-        relocation.from.addAll(files.values().stream()
+        relocation.oldPackages.addAll(files.values().stream()
                 .map(SourceOutline::of)
                 .filter(file -> !file.packageName().isEmpty() && relocation.covers(file))
                 .map(SourceOutline::packageName)
@@ -100,10 +101,10 @@ public final class PackageRelocation {
     /** Moves a file if it is in one of the old packages, and updates the qualified names in it. */
     public String move(String text) {
         SourceOutline file = SourceOutline.of(text);
-        boolean moves = file.packageName().isEmpty() ? covers(file) : from.contains(file.packageName());
+        boolean moves = file.packageName().isEmpty() ? covers(file) : oldPackages.contains(file.packageName());
         String target = moves ? targetOf(file) : file.packageName();
         String moved = text;
-        for (String old : from.descendingSet()) {
+        for (String old : oldPackages.descendingSet()) {
             moved = moved.contains(old) ? withoutPackage(old, moved, target) : moved;
         }
         if (target.equals(file.packageName()) && moved.equals(text)) {
@@ -115,24 +116,24 @@ public final class PackageRelocation {
                 : JavaLexer.replaceDeclarations(moved, "package", file.packageName()::equals, head);
     }
 
-    /** A type of the old package that has no fixed place is taken to be beside the main class. */
+    /** Rewrites references to the old package. A type that the project does not list goes beside the main class. */
     private String withoutPackage(String old, String text, String target) {
         String main = project.mainPackage();
-        String all = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
+        String wildcardImport = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
         // Names in strings move too, for reflection. Outside the kit's packages, such a string may be expected output.
         String notAfter = old.startsWith("gossipkit.") ? "(?<![\\w.])" : "(?<![\\w.\"])";
         String moved = Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
-                .matcher(JavaLexer.replaceDeclarations(text, "import", (old + ".*")::equals, all))
+                .matcher(JavaLexer.replaceDeclarations(text, "import", (old + ".*")::equals, wildcardImport))
                 .replaceAll(type -> Matcher.quoteReplacement(
-                        names.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))));
+                        fullNames.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))));
         // Nothing can be imported from the unnamed package.
         return JavaLexer.replaceDeclarations(moved, "import", name -> name.matches("\\p{Lu}\\w*"), "");
     }
 
-    /** Imports types one by one: with a star, the project's {@code Stack} would clash with that of {@code java.util.*}. */
+    /** Imports types one by one: with a star, the project's {@code Stack} would clash with {@code java.util.*}. */
     private String imports(String text, SourceOutline outline, String target) {
         Set<String> used = new TypeReferences(text).simple();
-        return names.entrySet().stream()
+        return fullNames.entrySet().stream()
                 .filter(type -> used.contains(type.getKey()) && !outline.types().contains(type.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(type ->

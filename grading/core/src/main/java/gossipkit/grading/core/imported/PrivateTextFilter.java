@@ -11,20 +11,20 @@ import java.util.regex.Pattern;
 /** Removes private text from a teacher's files before learners get them: marked parts of documents, and comments. */
 public final class PrivateTextFilter {
 
-    private static final Pattern PAGE =
+    private static final Pattern DOCUMENT_OR_BUILD_FILE =
             Pattern.compile("(?i).*\\.(md|txt|html?|rst|adoc|tex|xml|gradle|kts)|(.*/)?readme");
 
     private PrivateTextFilter() {}
 
     /** A document or build file without its marked parts. Any other file keeps its bytes. */
     public static byte[] of(String path, byte[] content) {
-        String text = PAGE.matcher(path).matches() ? TextFile.decode(content) : "";
+        String text = DOCUMENT_OR_BUILD_FILE.matcher(path).matches() ? TextFile.decode(content) : "";
         return SolutionMarkers.in(path, text).isEmpty()
                 ? content
                 : SolutionMarkers.strip(path, text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Removes the comments of marked parts that have no visible code. Other markers stay for the leak search. */
+    /** Removes the comments of marked parts that have no visible code. Other markers stay, to be reported as leaks. */
     static String withoutMarkedComments(String path, String source, List<String> hidden) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
@@ -37,7 +37,7 @@ public final class PrivateTextFilter {
             copied = region.end();
         }
         String rest = text + source.substring(copied);
-        // Markers may stand inside one long comment.
+        // If markers stood inside one long comment, the cut has changed the code. Then all comments go.
         return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
     }
 

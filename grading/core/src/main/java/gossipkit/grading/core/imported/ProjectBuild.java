@@ -45,11 +45,7 @@ public final class ProjectBuild {
         this.lab = LabCard.read(card, ProjectJar.of(entries)).with(release);
     }
 
-    /**
-     * Builds a lab that needs no course on the class path.
-     *
-     * @throws UsageError with the file and the line of the first mistake
-     */
+    /** Builds a lab that needs no course on the class path. A {@link UsageError} locates the first mistake. */
     public static Lab lab(ProjectSources sources, JavaRelease release) {
         return new ProjectBuild(sources, release).build();
     }
@@ -61,10 +57,10 @@ public final class ProjectBuild {
         // Compile all tests first. A later error in the visible tests then means that they need a private file.
         ReferenceCompiler.Tests all = compiler.tests(reference, true);
         if (lab.project().hasHiddenTests()) {
-            add(all, true);
-            add(compiler.tests(reference, false), false);
+            addTests(all, true);
+            addTests(compiler.tests(reference, false), false);
         } else {
-            add(all, false);
+            addTests(all, false);
         }
         card.get("exercise").get("items").entries().forEach(this::markClassesOf);
         Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(withLibraries(all.classes())));
@@ -90,7 +86,7 @@ public final class ProjectBuild {
                         lab.choose(Strictness.class, (any, reference) -> false).isStrict(lab, sources.reference()));
     }
 
-    private void add(ReferenceCompiler.Tests tests, boolean hidden) {
+    private void addTests(ReferenceCompiler.Tests tests, boolean hidden) {
         tests.classes().forEach((name, bytes) -> entries.put(Folder.CLASSES.path(hidden) + name, bytes));
         tests.declarations()
                 .forEach((name, bytes) -> entries.put(
@@ -128,11 +124,11 @@ public final class ProjectBuild {
                 throw item.get("class")
                         .wrong("names " + name + ", which no file under tests or private declares: give the full name");
             }
-            paths.forEach(path -> entries.put(path, marked(entries.get(path), task)));
+            paths.forEach(path -> entries.put(path, withChecksAnnotation(entries.get(path), task)));
         }
     }
 
-    private static byte[] marked(byte[] classFile, String task) {
+    private static byte[] withChecksAnnotation(byte[] classFile, String task) {
         String checks = Type.getDescriptor(Checks.class);
         return ClassFiles.edited(classFile, type -> {
             if (type.visibleAnnotations != null) {

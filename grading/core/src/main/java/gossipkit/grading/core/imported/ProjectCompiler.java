@@ -59,10 +59,10 @@ final class ProjectCompiler {
             try {
                 return requireOwnPackages(compile(own, given.files(), latest));
             } catch (Ungradable why) {
-                boolean inOwn = latest.located().stream()
+                boolean hasErrorInSubmission = latest.located().stream()
                         .anyMatch(error -> own.containsKey(error.source().fileName()));
-                boolean mended = inOwn ? imports.removeFrom(own, latest) : given.cut(latest.located());
-                if (!mended) {
+                boolean canRetry = hasErrorInSubmission ? imports.removeFrom(own, latest) : given.cut(latest.located());
+                if (!canRetry) {
                     imports.correct(messages, latest);
                     sources.files().values().stream()
                             .flatMap(text -> copies.changedIn(text).stream())
@@ -77,7 +77,6 @@ final class ProjectCompiler {
         }
     }
 
-    /** Notes for the learner about imports that were removed. */
     List<String> remarks() {
         return imports.remarks();
     }

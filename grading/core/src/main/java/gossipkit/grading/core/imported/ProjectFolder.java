@@ -100,7 +100,6 @@ public final class ProjectFolder {
         return root.resolve("project");
     }
 
-    /** The role of each file, by its path in the project. */
     public SortedMap<String, FileRole> roles() {
         return Collections.unmodifiableSortedMap(roles);
     }
@@ -115,7 +114,7 @@ public final class ProjectFolder {
         return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
     }
 
-    /** The paths in the project that an option, or an equal copy in the named starter, has made public. */
+    /** The paths that the teacher has published: with an import option, or by an equal copy in the named starter. */
     public Set<String> published() {
         return new TreeSet<>(imported.texts("published"));
     }
@@ -125,7 +124,7 @@ public final class ProjectFolder {
         String text = ProjectSources.text(resolve(path));
         List<String> types = SourceOutline.of(text).qualifiedTypes();
         List<String> hidden = imported.texts("hidden").stream()
-                .filter(member -> types.stream().anyMatch(type -> isIn(member, type)))
+                .filter(member -> types.stream().anyMatch(type -> isMemberOf(member, type)))
                 .toList();
         boolean isWhole = hidden.isEmpty() && published().contains(path);
         String visible = CompileErrorPruner.without(
@@ -154,7 +153,7 @@ public final class ProjectFolder {
         return SourceOutline.of(ProjectSources.text(source)).packageName();
     }
 
-    private static boolean isIn(String member, String type) {
+    private static boolean isMemberOf(String member, String type) {
         return member.matches(Pattern.quote(type) + "([#$.].+)?");
     }
 
@@ -168,7 +167,7 @@ public final class ProjectFolder {
     public ProjectSources sources() {
         List<String> tests = types(FileRole.TESTS, FileRole.PRIVATE);
         for (String member : imported.texts("hidden")) {
-            if (tests.stream().noneMatch(type -> isIn(member, type))) {
+            if (tests.stream().noneMatch(type -> isMemberOf(member, type))) {
                 throw noSuchMember(member);
             }
         }
@@ -236,6 +235,7 @@ public final class ProjectFolder {
                 .filter(type -> ClassFiles.simpleName(type).equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.wrong("must be declared in one of the files under learner"));
+        // The bare flags say: not converted from an older release, and assertions are on.
         return new ProjectOutline(
                 main,
                 own.stream()

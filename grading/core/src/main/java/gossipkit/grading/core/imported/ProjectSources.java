@@ -38,7 +38,7 @@ public final class ProjectSources implements BundledLab {
     private final SortedMap<String, String> reference = new TreeMap<>();
     private final SortedMap<String, byte[]> entries = new TreeMap<>();
     private final Map<String, Path> origins = new HashMap<>();
-    private final Map<String, Path> declared = new HashMap<>();
+    private final Map<String, Path> fileByType = new HashMap<>();
     private final Set<String> markedNames = new TreeSet<>();
     private final ProjectOutline outline;
 
@@ -59,7 +59,7 @@ public final class ProjectSources implements BundledLab {
     public void addReference(String name, Path file) {
         reference.put(name, text(file));
         origins.put(name, file);
-        declare(file, reference.get(name));
+        registerTypes(file, reference.get(name));
     }
 
     /** Adds a given file or a test. {@code file} is the origin of the text, which error messages name. */
@@ -73,13 +73,13 @@ public final class ProjectSources implements BundledLab {
             name = "other/" + name;
         }
         origins.put(name, file);
-        declare(file, text);
+        registerTypes(file, text);
         entries.put(folder.path(hidden) + name, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void declare(Path file, String text) {
+    private void registerTypes(Path file, String text) {
         for (String type : SourceOutline.of(text).qualifiedTypes()) {
-            Path other = declared.computeIfAbsent(type, first -> file);
+            Path other = fileByType.computeIfAbsent(type, first -> file);
             if (!other.equals(file)) {
                 throw new UsageError(file + " declares " + type + ", and so does " + other
                         + ": rename one, or list it as unused in " + cardFile);
@@ -110,7 +110,7 @@ public final class ProjectSources implements BundledLab {
                 .flatMap(text -> SourceOutline.of(text).types().stream())
                 .toList();
         for (String type : own) {
-            if (declared.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
+            if (fileByType.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
                 texts.replaceAll((file, text) -> JavaLexer.rename(text, type, CourseFolder.NAMESAKE + type));
             }
         }
@@ -162,7 +162,7 @@ public final class ProjectSources implements BundledLab {
         return entries;
     }
 
-    /** The teacher's file that javac knows by that name. */
+    /** Maps the name of a source in javac's messages to the teacher's file. */
     Path origin(String name) {
         return origins.getOrDefault(name, Path.of(name));
     }

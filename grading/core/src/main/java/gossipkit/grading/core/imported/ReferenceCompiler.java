@@ -52,7 +52,7 @@ public final class ReferenceCompiler {
             Javac javac = new Javac(ToolProvider.getSystemJavaCompiler());
             return new ProjectCompiler(javac, new SubjectSources(NAME, lab, files)).compileWhole(messages);
         } catch (Ungradable why) {
-            throw refusal(why, messages, "");
+            throw compileError(why, messages, "");
         }
     }
 
@@ -77,7 +77,7 @@ public final class ReferenceCompiler {
             }
             return new Tests(classes, DeclarationStubs.ofReference(reference, words), names.lines());
         } catch (Ungradable why) {
-            throw refusal(
+            throw compileError(
                     why,
                     messages,
                     hidden ? "" : "\nA visible test cannot use what is private: make this test hidden too.");
@@ -107,7 +107,7 @@ public final class ReferenceCompiler {
         return subject.with(classes).with(compiler.compile(ReservedNames.of(lab.project())));
     }
 
-    private UsageError refusal(Ungradable why, CompilerMessages messages, String advice) {
+    private UsageError compileError(Ungradable why, CompilerMessages messages, String advice) {
         List<CompilerMessages.Located> errors = messages.located();
         if (errors.isEmpty()) {
             return new UsageError("the lab " + lab + " does not compile: " + why.reason());

@@ -70,16 +70,16 @@ public final class ReservedNames {
     /** Fills the list while the tests are compiled against the reference. */
     Javac.Inspection recorder(Set<String> reference) {
         return Javac.Inspection.afterAnalysis((task, unit) -> {
-            Set<String> free = new HashSet<>();
+            Set<String> usesOfReference = new HashSet<>();
             for (Use use : usesIn(task, unit)) {
-                if (isOwn(use.element(), reference)) {
-                    free.add(use.key());
-                } else if (use.isFixed()) {
+                if (isLearnerOwned(use.element(), reference)) {
+                    usesOfReference.add(use.key());
+                } else if (use.isReserved()) {
                     lines.add(use.key());
                     use.reservedName().ifPresent(lines::add);
                 }
             }
-            lines.removeAll(free);
+            lines.removeAll(usesOfReference);
         });
     }
 
@@ -88,8 +88,8 @@ public final class ReservedNames {
         return Javac.Inspection.afterAnalysis((task, unit) -> {
             for (Use use : usesIn(task, unit)) {
                 if (lines.contains(use.key())
-                        && isOwn(use.element(), submission)
-                        && !overridesForeign(use.element(), submission, task)) {
+                        && isLearnerOwned(use.element(), submission)
+                        && !overridesOutsideMethod(use.element(), submission, task)) {
                     String message = use.element().getSimpleName() + " in "
                             + use.element().getEnclosingElement().getSimpleName()
                             + " takes the place of something else that the test means by this name";
@@ -99,7 +99,7 @@ public final class ReservedNames {
         });
     }
 
-    private boolean isOwn(Element element, Set<String> classes) {
+    private boolean isLearnerOwned(Element element, Set<String> classes) {
         String type = topLevel(element);
         return classes.contains(type) && !project.outline().given().contains(type);
     }
@@ -114,11 +114,11 @@ public final class ReservedNames {
     }
 
     /** Whether the method overrides one from outside the submission. The JVM would call it anyway. */
-    private boolean overridesForeign(Element element, Set<String> submission, JavacTask task) {
+    private boolean overridesOutsideMethod(Element element, Set<String> submission, JavacTask task) {
         return element instanceof ExecutableElement method
                 && method.getEnclosingElement() instanceof TypeElement owner
                 && supertypes(owner.asType(), task)
-                        .filter(type -> !isOwn(type, submission))
+                        .filter(type -> !isLearnerOwned(type, submission))
                         .flatMap(type -> type.getEnclosedElements().stream())
                         .anyMatch(member -> member instanceof ExecutableElement other
                                 && task.getElements().overrides(method, other, owner));
@@ -157,7 +157,7 @@ public final class ReservedNames {
          * Whether a submission must not take this name over. A name after a dot may resolve to the submission, unless
          * it is a member of a final class such as {@code String}, or {@code equals} of an interface.
          */
-        boolean isFixed() {
+        boolean isReserved() {
             if (!(tree instanceof MemberSelectTree)) {
                 return true;
             }

@@ -17,14 +17,14 @@ final class RowCredit {
 
     /** Adds to the diagnosis how many rows still earn points. A check with the wrong number of rows fails. */
     static Optional<Diagnosis> addTo(Optional<Diagnosis> found, CheckInfo check, Rows rows) {
-        Optional<Integer> listed = check.lab().weights().rows(check.id());
-        if (listed.isEmpty() || found.isEmpty() && rows.ended() == listed.get()) {
+        Optional<Integer> expectedRows = check.lab().weights().rows(check.id());
+        if (expectedRows.isEmpty() || found.isEmpty() && rows.ended() == expectedRows.get()) {
             return found;
         }
-        int expected = listed.get();
+        int expected = expectedRows.get();
         Diagnosis why = found.orElseGet(() -> new Diagnosis(
                 Outcome.FAILED, Failure.of("the test has the wrong number of rows"), "rows", Optional.empty()));
-        // If all rows have passed, the code around them has failed.
+        // If all rows have passed, the code around them has failed, and no row earns points.
         int earning = rows.ended() > expected || rows.passed() == expected ? 0 : rows.passed();
         String note = "rows that count: " + earning + " of " + expected
                 + (rows.ended() == expected

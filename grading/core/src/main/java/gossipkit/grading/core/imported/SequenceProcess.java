@@ -38,14 +38,14 @@ import java.util.function.Function;
 public final class SequenceProcess implements AutoCloseable {
 
     private static final int BATCH_SIZE = 100;
-    private static final int LOSSES_MAX = 4;
+    private static final int LOST_PROCESSES_MAX = 4;
     private static final int ANSWER_CHARS_MAX = 500;
 
     private final TestProcess process;
     private final Path jars;
     private LinkedSubject subject;
-    private Duration computedBefore;
-    private int losses;
+    private Duration cpuTimeAtStart;
+    private int lostProcesses;
 
     SequenceProcess(TestProcess process, Path jars) {
         this.process = process;
@@ -62,8 +62,8 @@ public final class SequenceProcess implements AutoCloseable {
 
     /** Resets the CPU time and the count of lost processes. */
     public SequenceProcess withNewBudget() {
-        computedBefore = process.computed();
-        losses = 0;
+        cpuTimeAtStart = process.computed();
+        lostProcesses = 0;
         return this;
     }
 
@@ -73,12 +73,13 @@ public final class SequenceProcess implements AutoCloseable {
 
     /** Runs a check, and returns the calls of each case. A class's first check returns those of the whole class. */
     public List<Sequence> record(CheckInfo check, long seed) {
-        record(true);
+        setRecording(true);
         new TestClassRun(check, subject, new CheckSession(() -> process, jars, new Budget()), seed, limits()).traced(0);
-        return record(false);
+        return setRecording(false);
     }
 
-    private List<Sequence> record(boolean on) {
+    /** Turns recording on or off, and returns the sequences that the process has recorded. */
+    private List<Sequence> setRecording(boolean on) {
         return process.ask(
                 TestProtocol.RECORD, request -> request.bool(on), answer -> Lists.read(answer, Sequence::read));
     }
@@ -109,7 +110,7 @@ public final class SequenceProcess implements AutoCloseable {
         return all;
     }
 
-    /** Compares the results of the first sequence, and maybe of more. Returns none once {@link #hasGivenUp}. */
+    /** Plays at least the first sequence, and compares it with its expected results. Empty once {@link #hasGivenUp}. */
     public List<SequenceComparison> compareSome(List<Sequence> sequences, PlaySettings settings) {
         return playSome(
                 settings.alone() ? sequences.subList(0, 1) : sequences,
@@ -149,12 +150,12 @@ public final class SequenceProcess implements AutoCloseable {
             return playSome(batch.subList(0, batch.size() / 2), play, lost);
         } catch (HostGone gone) {
             if (batch.size() == 1) {
-                losses++;
+                lostProcesses++;
                 return List.of(lost.apply(batch.get(0), gone));
             }
             List<T> answers = new ArrayList<>();
-            int before = losses;
-            for (int index = 0; index < batch.size() && losses == before; index++) {
+            int before = lostProcesses;
+            for (int index = 0; index < batch.size() && lostProcesses == before; index++) {
                 answers.addAll(playSome(List.of(batch.get(index)), play, lost));
             }
             return answers;
@@ -178,7 +179,8 @@ public final class SequenceProcess implements AutoCloseable {
     /** Whether the implementation has used up its CPU time, or has crashed or hung too many processes. */
     public boolean hasGivenUp() {
         Duration limit = Limits.COMPUTING_OF_TASK.multipliedBy(subject.classes().limitFactor());
-        return losses >= LOSSES_MAX || process.computed().minus(computedBefore).compareTo(limit) > 0;
+        return lostProcesses >= LOST_PROCESSES_MAX
+                || process.computed().minus(cpuTimeAtStart).compareTo(limit) > 0;
     }
 
     @Override

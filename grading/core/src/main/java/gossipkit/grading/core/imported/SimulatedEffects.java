@@ -18,7 +18,8 @@ public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTest
     /** The index file in which a built lab stores both values. */
     public static final String INDEX = "effects.txt";
 
-    private static final String FILES = "java/io/File(?!NotFound|Descriptor)|java/nio/file/|/remote/files/(?!Resource)";
+    private static final String FILE_API =
+            "java/io/File(?!NotFound|Descriptor)|java/nio/file/|/remote/files/(?!Resource)";
 
     /** The effects that were found when the lab was built. */
     public static SimulatedEffects of(Lab lab) {
@@ -37,24 +38,24 @@ public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTest
         all.putAll(tests);
         all.putAll(new LabLibraries(lab).reachedFrom(all));
         all.keySet().removeAll(tests.keySet());
-        if (mention(all, FILES + "|/remote/files/")) {
+        if (mention(all, FILE_API + "|/remote/files/")) {
             return new SimulatedEffects(JdkSimulation.FILES, JdkSimulation.FILES);
         }
         // The tests of an old lab may pass the real file of a resource to any library.
         String needsFiles = lab.project().isConverted()
                 ? "TempDir|createTemp|[tT]emporaryF(ile|older)"
-                : FILES + "|TemporaryFolder|CsvFileSource";
+                : FILE_API + "|TemporaryFolder|CsvFileSource";
         return new SimulatedEffects(
                 JdkSimulation.INPUT, mention(tests, needsFiles) ? JdkSimulation.FILES : JdkSimulation.INPUT);
     }
 
+    /** Whether a class file, after its file access is redirected, contains a match of the regular expression. */
     static boolean mention(Map<String, byte[]> classes, String names) {
         return classes.values().stream()
                 .map(bytes -> new String(JdkSimulation.FILES.in(bytes), StandardCharsets.ISO_8859_1))
                 .anyMatch(Pattern.compile(names).asPredicate());
     }
 
-    /** The content of {@link #INDEX}. */
     public List<String> lines() {
         return List.of(ofSubmissions.name(), ofTests.name());
     }

@@ -57,7 +57,7 @@ public final class SolutionMarkers {
             return !is(".*(?:HID|PRIVATE|SECRET).*");
         }
 
-        /** "Solution starts here" may tell a learner where to write, and "BEGIN PRIVATE" may head private methods. */
+        /** False for "Solution starts here", a hint to a learner, or "BEGIN PRIVATE" above private methods. */
         boolean isUnmistakable() {
             return body.replaceAll("[\\W_]+", " ").contains(words) && !is(".*(?:HERE|ANSWER|PRIVATE(?! TEST)).*");
         }
@@ -70,12 +70,12 @@ public final class SolutionMarkers {
             read(OTHER_COMMENT, 0, text.length());
             return;
         }
-        int gap = 0;
+        int gapStart = 0;
         for (JavaLexer.Token token : JavaLexer.scan(text)) {
-            read(JAVA_COMMENT, gap, token.start());
-            gap = token.end();
+            read(JAVA_COMMENT, gapStart, token.start());
+            gapStart = token.end();
         }
-        read(JAVA_COMMENT, gap, text.length());
+        read(JAVA_COMMENT, gapStart, text.length());
     }
 
     /** The marked parts of a file, in order. They do not overlap. */
@@ -114,7 +114,7 @@ public final class SolutionMarkers {
         int next = 0;
         while (next < comments.size()) {
             Comment first = comments.get(next++);
-            int last = first.is(OPENS + "|" + OPENS_WITH_TITLE) ? closing(next) : -1;
+            int last = first.is(OPENS + "|" + OPENS_WITH_TITLE) ? closingMarkerIndex(next) : -1;
             if (last >= 0) {
                 String replacement = replacement(comments.subList(next, last), first);
                 regions.add(new Region(first.start(), comments.get(last).end(), first.isSolution(), replacement));
@@ -127,8 +127,8 @@ public final class SolutionMarkers {
                 int start =
                         regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
                 regions.add(new Region(start, first.end(), first.isSolution(), ""));
-            } else if (!stub(first).isEmpty()) {
-                regions.add(new Region(first.start(), first.end(), true, stub(first)));
+            } else if (!stubCode(first).isEmpty()) {
+                regions.add(new Region(first.start(), first.end(), true, stubCode(first)));
             }
         }
         return regions;
@@ -140,7 +140,7 @@ public final class SolutionMarkers {
     }
 
     /** The index of the marker that closes the part opened just before the comment at {@code from}, or -1. */
-    private int closing(int from) {
+    private int closingMarkerIndex(int from) {
         int depth = 1;
         int first = -1;
         for (int i = from; i < comments.size(); i++) {
@@ -157,18 +157,20 @@ public final class SolutionMarkers {
         return first;
     }
 
+    /** What learners get for a marked part: the text after a RepoBee REPLACE-WITH marker, or else its stub lines. */
     private String replacement(List<Comment> inside, Comment opening) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < inside.size(); i++) {
             if (inside.get(i).is(REPLACES)) {
                 int end = comments.get(comments.indexOf(opening) + inside.size() + 1)
                         .start();
-                String sign = text.substring(opening.start(), opening.end()).split("\\s*\\w", 2)[0];
+                String commentPrefix =
+                        text.substring(opening.start(), opening.end()).split("\\s*\\w", 2)[0];
                 return text.substring(inside.get(i).end(), end)
-                        .replaceAll("(?m)^([ \t]*)" + Pattern.quote(sign), "$1")
+                        .replaceAll("(?m)^([ \t]*)" + Pattern.quote(commentPrefix), "$1")
                         .strip();
             }
-            lines.add(stub(inside.get(i)));
+            lines.add(stubCode(inside.get(i)));
         }
         lines.removeIf(String::isEmpty);
         String before = text.substring(text.lastIndexOf('\n', opening.start()) + 1, opening.start());
@@ -176,7 +178,7 @@ public final class SolutionMarkers {
     }
 
     /** The code of a stub line, or nothing: "STUDENT NAME:" and "STUB: not done yet" are ordinary comments. */
-    private String stub(Comment comment) {
+    private String stubCode(Comment comment) {
         Matcher stub = STUB.matcher(comment.body());
         if (!stub.matches()) {
             return "";

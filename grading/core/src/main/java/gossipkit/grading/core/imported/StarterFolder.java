@@ -17,7 +17,7 @@ public final class StarterFolder {
             "(?i)(.*/)?(\\.(git|svn|hg|gradle|meta|metadata|history|idea|env|DS_Store|_[^/]*)|__MACOSX|Thumbs\\.db|desktop\\.ini|#[^/]*|[^/]*(~|\\.swp))(/.*)?");
 
     /** Matches a top folder of a project that keeps its starter and its solution side by side. */
-    private static final Pattern VERSION = Pattern.compile(
+    private static final Pattern STARTER_OR_SOLUTION_FOLDER = Pattern.compile(
             "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|(?<starter>starter|skeleton|template|student))([-_][^/]*)?/");
 
     private StarterFolder() {}
@@ -32,17 +32,17 @@ public final class StarterFolder {
 
     /** Whether a path begins with a folder such as {@code solution} or {@code starter}. */
     public static boolean isInVersion(String path) {
-        return VERSION.matcher(path).find();
+        return STARTER_OR_SOLUTION_FOLDER.matcher(path).find();
     }
 
     /** Whether a path begins with a folder such as {@code solution}. */
     public static boolean isInSolution(String path) {
-        Matcher version = VERSION.matcher(path);
+        Matcher version = STARTER_OR_SOLUTION_FOLDER.matcher(path);
         return version.find() && version.group("starter") == null;
     }
 
     /** The path without a top folder such as {@code solution} or {@code starter}. */
     public static String withoutVersion(String path) {
-        return VERSION.matcher(path).replaceFirst("");
+        return STARTER_OR_SOLUTION_FOLDER.matcher(path).replaceFirst("");
     }
 }

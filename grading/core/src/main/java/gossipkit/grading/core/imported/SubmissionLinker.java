@@ -40,11 +40,11 @@ public final class SubmissionLinker {
         Map<String, String> names = new HashMap<>();
         for (String name : List.copyOf(declared)) {
             if (!lab.project().outline().types().contains(name) && isTaken.test(name)) {
-                String free = name;
-                while (isTaken.test(free) || !declared.add(free)) {
-                    free += "_";
+                String newName = name;
+                while (isTaken.test(newName) || !declared.add(newName)) {
+                    newName += "_";
                 }
-                names.put(name, free);
+                names.put(name, newName);
             }
         }
         return names.isEmpty() ? classes : ClassFiles.renamed(classes, name -> names.getOrDefault(name, name));

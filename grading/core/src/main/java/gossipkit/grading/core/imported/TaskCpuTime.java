@@ -12,7 +12,7 @@ import java.util.Map;
  * so that no other test can use up its time. The other tests share one.
  */
 final class TaskCpuTime {
-    private static final String SHARED = "";
+    private static final String SHARED_ACCOUNT = "";
 
     private final Map<String, Duration> spent = new HashMap<>();
     private Duration sharedLimit = Duration.ZERO;
@@ -49,7 +49,7 @@ final class TaskCpuTime {
     /** @throws UsedUp if that test has no time left */
     void requireTimeFor(CheckRequest request) {
         String account = accountOf(request);
-        boolean isShared = account.equals(SHARED);
+        boolean isShared = account.equals(SHARED_ACCOUNT);
         Duration limit = isShared ? sharedLimit : CheckLimits.computingOfTimedTest(request.limits());
         if (spent.getOrDefault(account, Duration.ZERO).compareTo(limit) > 0) {
             String who = isShared ? "the tests of this task" : "the runs of this test";
@@ -58,6 +58,6 @@ final class TaskCpuTime {
     }
 
     private static String accountOf(CheckRequest request) {
-        return request.limits().isTimed() ? request.test().toString() : SHARED;
+        return request.limits().isTimed() ? request.test().toString() : SHARED_ACCOUNT;
     }
 }

@@ -26,32 +26,32 @@ import java.util.stream.Collectors;
 public final class TestClassRun {
     private final CheckInfo check;
     private final LinkedSubject subject;
-    private final LinkedSubject.Sandbox place;
+    private final LinkedSubject.Sandbox sandbox;
     private final long seed;
     private final Function<CheckInfo, CallLimits> limits;
-    private final Map<CheckRequest, CheckAnswer> known;
+    private final Map<CheckRequest, CheckAnswer> cachedAnswers;
     private CheckRequest running;
     private boolean hasBegun;
     private boolean traced;
 
     /** The limits apply to each test of the class. */
     public TestClassRun(
-            CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox place, long seed, CallLimits limits) {
-        this(check, subject, place, seed, any -> limits);
+            CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox sandbox, long seed, CallLimits limits) {
+        this(check, subject, sandbox, seed, any -> limits);
     }
 
     TestClassRun(
             CheckInfo check,
             LinkedSubject subject,
-            LinkedSubject.Sandbox place,
+            LinkedSubject.Sandbox sandbox,
             long seed,
             Function<CheckInfo, CallLimits> limits) {
         this.check = check;
         this.subject = subject;
-        this.place = place;
+        this.sandbox = sandbox;
         this.seed = seed;
         this.limits = limits;
-        this.known = subject.answers(seed);
+        this.cachedAnswers = subject.answers(seed);
     }
 
     /** Whether a check runs with the others of its class. */
@@ -61,7 +61,8 @@ public final class TestClassRun {
 
     /** The answer if it needs no run: it is cached, or the test does not compile. */
     public Optional<CheckAnswer> cached() {
-        return subject.notCompiled(check).or(() -> Optional.ofNullable(known.get(request(check, check.hidden(), 0))));
+        return subject.notCompiled(check)
+                .or(() -> Optional.ofNullable(cachedAnswers.get(request(check, check.hidden(), 0))));
     }
 
     /** The answer that is graded. A failing property gets {@code shrinkTries} tries to find a smaller sample. */
@@ -71,15 +72,15 @@ public final class TestClassRun {
         }
         CheckAnswer answer = cached().orElseGet(() -> alone(shrinkTries));
         if (answer.ending().kind() == Kind.ENDLESS) {
-            // A repetition for the report would count as another stop in the same loop.
-            known.put(request(check, check.hidden(), 0), answer);
+            // Cache it, or the replay for the report would count as a second endless call.
+            cachedAnswers.put(request(check, check.hidden(), 0), answer);
         }
         return answer;
     }
 
     /** Runs the check again, and records its calls. These answers are cached separately from the graded ones. */
     public CheckAnswer traced(int shrinkTries) {
-        TestClassRun again = new TestClassRun(check, subject, place, seed, limits);
+        TestClassRun again = new TestClassRun(check, subject, sandbox, seed, limits);
         again.traced = true;
         return isCutOff(cached().orElse(null)) ? again.alone(shrinkTries) : again.answer(shrinkTries);
     }
@@ -90,6 +91,7 @@ public final class TestClassRun {
         return execute(List.of(request)).getOrDefault(request, CheckAnswer.of(Kind.SKIPPED, ""));
     }
 
+    /** Runs the class until this check has an answer. A failure after a cut-off test is not cached, but run again. */
     private void runClass() {
         List<CheckRequest> left = CheckCatalogue.classOf(check).stream()
                 .filter(this::takesPart)
@@ -98,13 +100,13 @@ public final class TestClassRun {
         boolean again = !left.isEmpty();
         while (again && cached().isEmpty()) {
             Map<CheckRequest, CheckAnswer> answers = execute(List.copyOf(left));
-            boolean clean = true;
+            boolean noneCutOffYet = true;
             for (Map.Entry<CheckRequest, CheckAnswer> entry : answers.entrySet()) {
                 Kind kind = entry.getValue().ending().kind();
-                if (clean || kind == Kind.PASSED || kind.isCutOff()) {
-                    known.putIfAbsent(entry.getKey(), entry.getValue());
+                if (noneCutOffYet || kind == Kind.PASSED || kind.isCutOff()) {
+                    cachedAnswers.putIfAbsent(entry.getKey(), entry.getValue());
                 }
-                clean &= !kind.isCutOff();
+                noneCutOffYet &= !kind.isCutOff();
             }
             // Some errors end the whole execution.
             boolean endedEarly = answers.size() < left.size() && answers.containsKey(running);
@@ -117,7 +119,7 @@ public final class TestClassRun {
         return (check.hidden() || !other.hidden())
                 && subject.runs(other)
                 && subject.notCompiled(other).isEmpty()
-                && !isCutOff(known.get(request(other, other.hidden(), 0).untraced()));
+                && !isCutOff(cachedAnswers.get(request(other, other.hidden(), 0).untraced()));
     }
 
     private static boolean isCutOff(CheckAnswer answer) {
@@ -134,7 +136,7 @@ public final class TestClassRun {
         hasBegun = false;
         AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
         try {
-            place.run(subject, check.hidden(), requests, progress -> {
+            sandbox.run(subject, check.hidden(), requests, progress -> {
                 slow.set(progress.slowCall());
                 if (progress.slowCall().isEmpty()) {
                     running = requests.get(progress.index());
@@ -147,7 +149,8 @@ public final class TestClassRun {
                 subject.hangs().add();
             }
             CheckRequest lost = running;
-            answers.put(lost, gone.reason() == HostGone.Reason.TIMED_OUT ? hung(gone, slow.get()) : died(lost, gone));
+            boolean timedOut = gone.reason() == HostGone.Reason.TIMED_OUT;
+            answers.put(lost, timedOut ? hungAnswer(gone, slow.get()) : retryGuardingHeap(lost, gone));
             running = lost;
         } catch (TaskCpuTime.UsedUp usedUp) {
             for (CheckRequest one : requests.stream().filter(usedUp::stops).toList()) {
@@ -162,7 +165,7 @@ public final class TestClassRun {
      * A test with a timeout may use the whole heap, as under JUnit. If that ends its process, a second run stops the
      * call in time, to name the loop and to keep the other rows.
      */
-    private CheckAnswer died(CheckRequest lost, HostGone gone) {
+    private CheckAnswer retryGuardingHeap(CheckRequest lost, HostGone gone) {
         return Optional.of(lost.guardingHeap())
                 .filter(other -> other.limits().isTimed() && !other.equals(lost))
                 .map(other -> execute(List.of(other)).get(other))
@@ -170,7 +173,7 @@ public final class TestClassRun {
                 .orElse(CheckAnswer.of(Kind.DIED, gone.getMessage()));
     }
 
-    private static CheckAnswer hung(HostGone gone, Optional<SlowCall> slow) {
+    private static CheckAnswer hungAnswer(HostGone gone, Optional<SlowCall> slow) {
         String where = slow.map(SlowCall::call)
                 .filter(call -> !call.isEmpty())
                 .map(". It spent the most time in "::concat)
@@ -187,7 +190,7 @@ public final class TestClassRun {
                 Subject.seedFor(one.id()),
                 shrinkTries,
                 limits.apply(one),
-                place.resources(hidden).toString(),
+                sandbox.resources(hidden).toString(),
                 traced);
     }
 }

@@ -54,13 +54,13 @@ final class TestHostArchive {
             }
         }
         this.cached = cache.resolve(hash.hex() + ".jsa");
-        install();
+        copyFromCache();
     }
 
-    private boolean install() throws IOException {
+    private boolean copyFromCache() throws IOException {
         if (Files.isReadable(cached)) {
             Files.copy(cached, file);
-            allow(file, "r--r--r--");
+            setPermissions(file, "r--r--r--");
         }
         return Files.exists(file);
     }
@@ -71,31 +71,31 @@ final class TestHostArchive {
      * @param training runs trusted code in the process that the given command starts
      */
     void write(Box box, Consumer<List<String>> training) throws IOException {
-        // With such an archive, the process has died on Java 17 in a test with Mockito's spies.
+        // On Java 17, Mockito's spies can crash a process that uses an archive.
         if (!box.showsArchive()
                 || Files.exists(file)
                 || !MockitoAgent.options(jars).isEmpty()) {
             return;
         }
         // All workers of a batch come here at once.
-        try (FileChannel turn =
+        try (FileChannel lockFile =
                 FileChannel.open(cached.resolveSibling("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            turn.lock();
-            if (!install()) {
+            lockFile.lock();
+            if (!copyFromCache()) {
                 dump(box, training);
             }
         }
     }
 
     private void dump(Box box, Consumer<List<String>> training) throws IOException {
-        Path loaded = jars.resolveSibling("loaded.txt");
-        Files.writeString(loaded, "");
-        allow(loaded, "rw-rw-rw-");
-        training.accept(Jvm.checkHost(box.writing(loaded), jars, "-XX:DumpLoadedClassList=" + loaded));
+        Path classList = jars.resolveSibling("loaded.txt");
+        Files.writeString(classList, "");
+        setPermissions(classList, "rw-rw-rw-");
+        training.accept(Jvm.checkHost(box.writing(classList), jars, "-XX:DumpLoadedClassList=" + classList));
         // Anyone could write to the list, so the copy keeps only classes of the JDK and of the jars.
         Path list = Files.write(
                 jars.resolveSibling("classes.txt"),
-                Files.readAllLines(loaded, StandardCharsets.ISO_8859_1).stream()
+                Files.readAllLines(classList, StandardCharsets.ISO_8859_1).stream()
                         .filter(line -> !line.contains("source:"))
                         .toList());
         List<String> command = ThisJava.commandInEmptyEnvironment();
@@ -103,14 +103,14 @@ final class TestHostArchive {
         command.addAll(List.of(
                 "-Xmx256m", "-Xshare:dump", "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + file));
         if (ChildEnvironment.program(command).in(jars.getParent()).run().succeeded()) {
-            allow(file, "r--r--r--");
-            keep();
+            setPermissions(file, "r--r--r--");
+            storeInCache();
         } else {
             Files.deleteIfExists(file);
         }
     }
 
-    private void keep() throws IOException {
+    private void storeInCache() throws IOException {
         Path unfinished = Files.createTempFile(cached.getParent(), "archive", ".unfinished");
         Files.copy(file, unfinished, StandardCopyOption.REPLACE_EXISTING);
         Files.move(unfinished, cached, StandardCopyOption.ATOMIC_MOVE);
@@ -123,7 +123,7 @@ final class TestHostArchive {
     }
 
     /** The sandbox runs its process as another user. */
-    private static void allow(Path path, String access) throws IOException {
+    private static void setPermissions(Path path, String access) throws IOException {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(access));
     }
 }

@@ -40,14 +40,15 @@ final class TestStatement {
         }
         int from = line - 1;
         while (from > Math.max(0, line - LINES_AROUND_MAX)
-                && (!endsStatement(lines, from) || depth(lines, from) > depth(lines, line))) {
+                && (!endsStatement(lines, from) || parenDepth(lines, from) > parenDepth(lines, line))) {
             from--;
         }
-        while (from < line - 1 && tokens(lines, from).equals(tokens(lines, from + 1))) {
+        // Skip leading lines that are blank or only comments.
+        while (from < line - 1 && tokensOfFirstLines(lines, from).equals(tokensOfFirstLines(lines, from + 1))) {
             from++;
         }
         int to = line;
-        while (to < lines.size() && (!endsStatement(lines, to) || depth(lines, to) > depth(lines, from))) {
+        while (to < lines.size() && (!endsStatement(lines, to) || parenDepth(lines, to) > parenDepth(lines, from))) {
             if (to == line + LINES_AROUND_MAX) {
                 return Optional.of(quote(lines.subList(from, to)) + " ...");
             }
@@ -61,17 +62,17 @@ final class TestStatement {
     }
 
     private static boolean endsStatement(List<String> lines, int count) {
-        List<String> tokens = tokens(lines, count);
+        List<String> tokens = tokensOfFirstLines(lines, count);
         return List.of(";", "{", "}").contains(JavaLexer.at(tokens, tokens.size() - 1));
     }
 
     /** How many parentheses are open after the first {@code count} lines. */
-    private static int depth(List<String> lines, int count) {
-        List<String> tokens = tokens(lines, count);
+    private static int parenDepth(List<String> lines, int count) {
+        List<String> tokens = tokensOfFirstLines(lines, count);
         return Collections.frequency(tokens, "(") - Collections.frequency(tokens, ")");
     }
 
-    private static List<String> tokens(List<String> lines, int count) {
+    private static List<String> tokensOfFirstLines(List<String> lines, int count) {
         return JavaLexer.tokens(String.join("\n", lines.subList(0, count)));
     }
 }

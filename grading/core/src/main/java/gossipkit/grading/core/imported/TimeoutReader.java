@@ -27,7 +27,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class TimeoutReader {
 
     private static final long MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
-    private static final String RULE = "org/junit/rules/Timeout";
+    private static final String TIMEOUT_RULE = "org/junit/rules/Timeout";
     private static final Map<String, TimeUnit> FACTORIES = Map.of(
             "java/time/Duration.ofNanos(J)",
             TimeUnit.NANOSECONDS,
@@ -37,11 +37,11 @@ final class TimeoutReader {
             TimeUnit.SECONDS,
             "java/time/Duration.ofMinutes(J)",
             TimeUnit.MINUTES,
-            RULE + ".<init>(I)",
+            TIMEOUT_RULE + ".<init>(I)",
             TimeUnit.MILLISECONDS,
-            RULE + ".millis(J)",
+            TIMEOUT_RULE + ".millis(J)",
             TimeUnit.MILLISECONDS,
-            RULE + ".seconds(J)",
+            TIMEOUT_RULE + ".seconds(J)",
             TimeUnit.SECONDS);
 
     private TimeoutReader() {}
@@ -53,22 +53,25 @@ final class TimeoutReader {
         return nearest(
                 check,
                 Stream.concat(
-                        annotated(test),
-                        tests.code(test.getDeclaringClass()).stream().flatMap(code -> asserted(code, test.getName()))));
+                        ofAnnotations(test),
+                        tests.code(test.getDeclaringClass()).stream()
+                                .flatMap(code -> ofAsserts(code, test.getName()))));
     }
 
     /** The timeout from an annotation or a JUnit 4 rule. Ignores {@code assertTimeout}, which covers only its lambda. */
     static Optional<Long> ofWholeMethod(CheckInfo check) {
-        return nearest(check, annotated(check.method()));
+        return nearest(check, ofAnnotations(check.method()));
     }
 
+    /** The longest timeout at the innermost level that has any: the method, or else one of its classes. */
     private static Optional<Long> nearest(CheckInfo check, Stream<Optional<Long>> ofMethod) {
         TestListingLoader tests = check.lab().project().listed();
         Deque<Class<?>> outwards = new ArrayDeque<>(List.of(check.type()));
         check.nested().forEach(outwards::push);
         Stream<Stream<Optional<Long>>> ofClasses = outwards.stream()
                 .flatMap(type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
-                .flatMap(type -> tests.code(type).map(code -> Stream.concat(annotated(type), rules(code))).stream());
+                .flatMap(type ->
+                        tests.code(type).map(code -> Stream.concat(ofAnnotations(type), ofRules(code))).stream());
         return Stream.concat(Stream.of(ofMethod), ofClasses)
                 .map(Stream::toList)
                 .filter(level -> !level.isEmpty())
@@ -84,7 +87,7 @@ final class TimeoutReader {
                 : all.stream().flatMap(Optional::stream).max(Long::compare);
     }
 
-    private static Stream<Optional<Long>> annotated(AnnotatedElement element) {
+    private static Stream<Optional<Long>> ofAnnotations(AnnotatedElement element) {
         return Stream.of(element.getDeclaredAnnotations()).flatMap(one -> {
             String name = one.annotationType().getName();
             if (name.equals("org.junit.Test")) {
@@ -106,26 +109,26 @@ final class TimeoutReader {
                 .map(type::cast);
     }
 
-    private static Stream<Optional<Long>> rules(ClassNode type) {
+    private static Stream<Optional<Long>> ofRules(ClassNode type) {
         return type.fields.stream()
-                .filter(field -> field.desc.equals("L" + RULE + ";"))
+                .filter(field -> field.desc.equals("L" + TIMEOUT_RULE + ";"))
                 .map(field -> storedIn(type, field.name));
     }
 
     /** The timeouts of the {@code assertTimeout} calls in that test, and in the methods of its class that it calls. */
-    private static Stream<Optional<Long>> asserted(ClassNode type, String test) {
+    private static Stream<Optional<Long>> ofAsserts(ClassNode type, String test) {
         return GraphSearch.from(
                         List.of(test),
                         name -> calls(type, name).map(call -> call.name).toList())
                 .stream()
                 .flatMap(name -> calls(type, name))
                 .filter(call -> call.name.startsWith("assertTimeout") && !call.owner.equals(type.name))
-                .map(call -> before(call)
+                .map(call -> instructionsBefore(call)
                         .dropWhile(TimeoutReader::makesLambdaOrMessage)
                         .findFirst()
                         .flatMap(first -> first instanceof FieldInsnNode field && field.owner.equals(type.name)
                                 ? storedIn(type, field.name)
-                                : madeBy(first)));
+                                : timeoutCreatedBy(first)));
     }
 
     private static boolean makesLambdaOrMessage(AbstractInsnNode instruction) {
@@ -147,15 +150,15 @@ final class TimeoutReader {
                 .flatMap(method -> Stream.of(method.instructions.toArray()))
                 .filter(one -> one.getOpcode() == Opcodes.PUTFIELD || one.getOpcode() == Opcodes.PUTSTATIC)
                 .filter(store -> ((FieldInsnNode) store).name.equals(name))
-                .map(store -> before(store).findFirst().flatMap(TimeoutReader::madeBy))
+                .map(store -> instructionsBefore(store).findFirst().flatMap(TimeoutReader::timeoutCreatedBy))
                 .toList());
     }
 
-    private static Optional<Long> madeBy(AbstractInsnNode instruction) {
+    private static Optional<Long> timeoutCreatedBy(AbstractInsnNode instruction) {
         if (!(instruction instanceof MethodInsnNode call)) {
             return Optional.empty();
         }
-        if (call.owner.equals(RULE)
+        if (call.owner.equals(TIMEOUT_RULE)
                 && call.getPrevious() instanceof FieldInsnNode unit
                 && unit.owner.equals("java/util/concurrent/TimeUnit")) {
             return constantBefore(unit).map(TimeUnit.valueOf(unit.name)::toMillis);
@@ -166,7 +169,7 @@ final class TimeoutReader {
     }
 
     private static Optional<Long> constantBefore(AbstractInsnNode instruction) {
-        AbstractInsnNode push = before(instruction).findFirst().orElse(instruction);
+        AbstractInsnNode push = instructionsBefore(instruction).findFirst().orElse(instruction);
         if (push instanceof LdcInsnNode constant && constant.cst instanceof Number number) {
             return Optional.of(number.longValue());
         } else if (push instanceof IntInsnNode small) {
@@ -179,7 +182,7 @@ final class TimeoutReader {
      * The preceding instructions, nearest first. They include stack map frames, which mark where branches join.
      * Otherwise {@code slow ? 900 : 20} would be read as the constant 20.
      */
-    private static Stream<AbstractInsnNode> before(AbstractInsnNode instruction) {
+    private static Stream<AbstractInsnNode> instructionsBefore(AbstractInsnNode instruction) {
         return Stream.iterate(instruction.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
                 .filter(one -> one.getOpcode() >= 0 || one.getType() == AbstractInsnNode.FRAME);
     }

@@ -12,16 +12,16 @@ public final class CheckDependencies {
 
     private CheckDependencies() {}
 
-    /** The class files of those classes and of the code that they use, by binary name. */
+    /** The named classes and the code that they use, by binary name. {@code checks} gives the package and loader. */
     public static SortedMap<String, byte[]> usedBy(Collection<String> names, Class<?> checks) {
         String packages = "gossipkit/tests/(" + String.join("|", Labs.names()) + ")/([\\w/]+/)?|"
                 + Pattern.quote(checks.getPackageName().replace('.', '/') + "/");
-        Pattern own = Pattern.compile("(" + packages + ")[^/]+");
+        Pattern checkCode = Pattern.compile("(" + packages + ")[^/]+");
         SortedMap<String, byte[]> found = new TreeMap<>();
         GraphSearch.from(names, name -> {
             found.put(name, ClassFiles.read(checks.getClassLoader(), name));
             return ClassFiles.namedIn(ClassFiles.parse(found.get(name))).stream()
-                    .filter(own.asMatchPredicate())
+                    .filter(checkCode.asMatchPredicate())
                     .map(path -> path.replace('/', '.'))
                     .toList();
         });

@@ -125,7 +125,7 @@ public record CheckInfo(
      * token holds the seed alone, and a replay runs all of it.
      */
     public boolean isPlain() {
-        return !isMarkedProperty() || isOfJqwik() && !DirectCallPolicy.areAllowed(type, method);
+        return !isMarkedProperty() || isOfJqwik() && !DirectCallPolicy.allowsDirectCalls(type, method);
     }
 
     /** Whether it is a property or an example with {@link Check}, directly in its class of checks. */

@@ -32,16 +32,16 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
         Stream<CheckMethod> own =
                 ReflectionSupport.findMethods(inner, CheckMethod::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
                         .map(method -> new CheckMethod(type, nested, method));
-        Stream<CheckMethod> deeper = ReflectionSupport.findNestedClasses(inner, CheckMethod::mayHoldChecks).stream()
+        Stream<CheckMethod> ofNested = ReflectionSupport.findNestedClasses(inner, CheckMethod::mayHoldChecks).stream()
                 .filter(one -> one != type && !nested.contains(one))
                 .flatMap(one -> in(
                         type,
                         one,
                         Stream.concat(nested.stream(), Stream.of(one)).toList()));
-        return Stream.concat(own, deeper);
+        return Stream.concat(own, ofNested);
     }
 
-    /** Whether a method is a check, if a class that is marked {@link Checks} has it. */
+    /** Whether the method would be a check in a class that is marked {@link Checks}. */
     public static boolean isCheck(Method method) {
         return method.isAnnotationPresent(Check.class) || TestMethods.isTest(method);
     }
@@ -74,14 +74,14 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
 
     /** Whether it comes from a contract: an abstract class or an interface that other classes may use too. */
     boolean isInherited() {
-        Class<?> around = type;
+        Class<?> enclosing = type;
         for (Class<?> inner : nested) {
-            if (inner.getEnclosingClass() != around) {
+            if (inner.getEnclosingClass() != enclosing) {
                 return true;
             }
-            around = inner;
+            enclosing = inner;
         }
-        return method.getDeclaringClass() != around
+        return method.getDeclaringClass() != enclosing
                 || MethodUtils.getOverrideHierarchy(method, Interfaces.INCLUDE).size() > 1;
     }
 }

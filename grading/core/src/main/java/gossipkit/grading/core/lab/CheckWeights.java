@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 /** How the checks of an imported lab share a task's points: {@code weights} and {@code byRow} in {@code lab.yaml}. */
 public final class CheckWeights {
 
-    /** For a lab that sets neither key. */
     static final CheckWeights EQUAL = new CheckWeights(Map.of());
 
     private static final String WEIGHTS = "weights";
@@ -24,19 +23,19 @@ public final class CheckWeights {
     CheckWeights(Map<String, CardNode> tasks) {
         this.tasks = tasks;
         tasks.forEach((task, node) -> {
-            listed(node, WEIGHTS).forEach((check, weight) -> weights.put(task + "." + check, weight.decimal()));
+            entriesOf(node, WEIGHTS).forEach((check, weight) -> weights.put(task + "." + check, weight.decimal()));
             node.find(BY_ROW).filter(CardNode::isList).ifPresent(list -> {
                 throw list.wrongKey("needs the number of rows of each check, as in {adds-up: 5}");
             });
-            listed(node, BY_ROW).forEach((check, count) -> rows.put(task + "." + check, count.number(1, ROWS_MAX)));
+            entriesOf(node, BY_ROW).forEach((check, count) -> rows.put(task + "." + check, count.number(1, ROWS_MAX)));
         });
     }
 
-    private static Map<String, CardNode> listed(CardNode task, String key) {
+    private static Map<String, CardNode> entriesOf(CardNode task, String key) {
         return task.find(key).map(CardNode::entriesIfAny).orElse(Map.of());
     }
 
-    /** Other labs award points by rules, and would ignore these keys. */
+    /** Refuses both keys in a lab that is not imported: it awards points by rules, and would ignore them. */
     static void refuseIn(CardNode task) {
         Stream.of(WEIGHTS, BY_ROW)
                 .flatMap(key -> task.find(key).stream())
@@ -59,7 +58,7 @@ public final class CheckWeights {
     /**
      * Validates the weights against the lab's checks. Checks in the course's {@code checks} folder need no weight.
      *
-     * @throws UsageError if it names an unknown check, a new test would take points from the listed ones, or no check
+     * @throws UsageError if a key names an unknown check, a weighted task has a test without a weight, or no check
      *     can earn a task's points
      */
     public void requireFit(Lab lab) {
@@ -77,7 +76,7 @@ public final class CheckWeights {
             Stream.of(WEIGHTS, BY_ROW)
                     .flatMap(key -> task.find(key).stream())
                     .forEach(node -> node.entriesAmong(names, "check"));
-            if (!listed(task, WEIGHTS).isEmpty()) {
+            if (!entriesOf(task, WEIGHTS).isEmpty()) {
                 requireComplete(task, item, catalogue.of(item));
             }
         }

@@ -19,34 +19,34 @@ public final class CourseSettings {
     private static final int NAME_CHARS_MAX = 100;
 
     private final Optional<String> name;
-    private final Map<String, Lab> changed;
+    private final Map<String, Lab> configuredLabs;
 
-    private CourseSettings(Optional<String> name, Map<String, Lab> changed) {
+    private CourseSettings(Optional<String> name, Map<String, Lab> configuredLabs) {
         this.name = name;
-        this.changed = changed;
+        this.configuredLabs = configuredLabs;
     }
 
     /**
-     * @param file its name, for errors
-     * @param labs the names of all labs
-     * @param cards returns a lab as its {@code lab.yaml} defines it
+     * @param file the file's name, for errors
+     * @param labByName returns a lab as its {@code lab.yaml} defines it
      * @throws UsageError if something in it is wrong or unknown, with the line
      */
-    static CourseSettings read(String file, String text, List<String> labs, Function<String, Lab> cards) {
-        Map<String, CardNode> top =
-                CardNode.readIfAny(file, text).map(root -> top(root, labs)).orElse(Map.of());
+    static CourseSettings read(String file, String text, List<String> labs, Function<String, Lab> labByName) {
+        Map<String, CardNode> top = CardNode.readIfAny(file, text)
+                .map(root -> topLevelEntries(root, labs))
+                .orElse(Map.of());
         Optional<String> name = Optional.ofNullable(top.get(NAME)).map(CourseSettings::name);
-        Map<String, Lab> changed = new TreeMap<>();
+        Map<String, Lab> configuredLabs = new TreeMap<>();
         if (top.containsKey(LABS)) {
             top.get(LABS)
                     .entriesAmong(labs, "lab")
-                    .forEach((id, node) -> changed.put(id, LabSettings.apply(node, cards.apply(id), name)));
+                    .forEach((id, node) -> configuredLabs.put(id, LabSettings.apply(node, labByName.apply(id), name)));
         }
-        return new CourseSettings(name, changed);
+        return new CourseSettings(name, configuredLabs);
     }
 
     /** The top-level keys. A lab's key among them gets its own error, since missing indentation is common. */
-    private static Map<String, CardNode> top(CardNode root, List<String> labs) {
+    private static Map<String, CardNode> topLevelEntries(CardNode root, List<String> labs) {
         root.entriesIfAny().forEach((key, node) -> {
             if (labs.contains(key) || LabSettings.KEYS.contains(key) && !key.equals(JavaSetting.KEY)) {
                 throw node.wrongKey("belongs below " + (labs.contains(key) ? "\"labs:\"" : "a lab in \"labs:\"")
@@ -69,10 +69,10 @@ public final class CourseSettings {
         return CourseTerms.named(name);
     }
 
-    /** The lab with the course's settings applied. */
-    public Lab applyTo(Lab card) {
-        return changed.getOrDefault(
-                card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms(), card.java()));
+    public Lab applyTo(Lab original) {
+        return configuredLabs.getOrDefault(
+                original.id(),
+                original.with(original.passMark(), Item::points, original.classicMistakes(), terms(), original.java()));
     }
 
     /** The text of a {@code course.yaml} with only these labs' settings, and none of the instructor's comments. */

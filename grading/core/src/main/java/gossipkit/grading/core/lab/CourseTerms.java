@@ -14,11 +14,9 @@ import java.util.function.BiConsumer;
 /**
  * The settings of {@code course.yaml} for one lab, apart from its points and its pass mark.
  *
- * @param course the course's name
  * @param deadline as it is shown: {@code 2027-03-01 23:59}
- * @param hints how many hints a report gives for a failure, if the learner may not choose
+ * @param hints how many hints a report gives for a failure, if the course fixes that number
  * @param dropped the ids of the tasks and checks that are not graded; {@link Item#GUARANTEES} stands for all guarantees
- * @param late what it costs to miss the deadline
  * @param parts what each part of the final mark is worth, in the course's order; empty if only the code counts
  * @param maxIfNotPassed the highest final mark without a pass
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
@@ -35,7 +33,6 @@ public record CourseTerms(
         Optional<BigDecimal> autograderPoints,
         boolean rules) {
 
-    /** The terms of a lab outside any course. */
     public static final CourseTerms NONE = named(Optional.empty());
 
     public CourseTerms {
@@ -73,9 +70,8 @@ public record CourseTerms(
         return deadline.map(text -> Deadline.parse(text, UsageError::new));
     }
 
-    /** Whether the checks of the task with that id do not run. */
-    public boolean drops(String item) {
-        return dropped.contains(item);
+    public boolean drops(String task) {
+        return dropped.contains(task);
     }
 
     /** Whether the check with that id is dropped, alone or with its task. */
@@ -88,7 +84,6 @@ public record CourseTerms(
         return dropped.stream().filter(id -> id.contains(".")).toList();
     }
 
-    /** The line of a report that names the {@link #droppedChecks}, if there are any. */
     public Optional<String> noteOnDroppedChecks() {
         return droppedChecks().isEmpty()
                 ? Optional.empty()
@@ -100,7 +95,6 @@ public record CourseTerms(
         return hints.orElse(number) >= number;
     }
 
-    /** Those of a check's hints that a report may give. */
     public List<String> allowed(List<String> all) {
         return all.stream().limit(hints.orElse(all.size())).toList();
     }
@@ -112,7 +106,6 @@ public record CourseTerms(
                 .or(() -> due);
     }
 
-    /** The {@link #heading} as a line of a text report, or nothing. */
     public String headingLine() {
         return heading().map(text -> text + "\n").orElse("");
     }

@@ -24,8 +24,8 @@ import net.jqwik.api.ForAll;
 import org.apache.commons.lang3.ClassUtils;
 
 /**
- * Decides whether the kit may repeat a try of a property by calling its method directly, without jqwik. The kit needs
- * such calls to shrink histories. They are allowed only where jqwik does nothing but choose the arguments.
+ * Decides whether the kit may rerun a property with given arguments by calling its method, without jqwik. The kit needs
+ * such calls to shrink failing histories. They are allowed only where jqwik does nothing but choose the arguments.
  */
 final class DirectCallPolicy {
 
@@ -36,7 +36,7 @@ final class DirectCallPolicy {
     private static final Pattern NEEDS_ENGINE = Pattern.compile(
             "net/jqwik/api/(lifecycle|statistics|footnotes|domains|sessions|state|stateful)/|\\x06sample|\\x0csampleStream");
 
-    private static final Set<String> RELEASED =
+    private static final Set<String> RELEASED_CHECKS =
             Resource.text(DirectCallPolicy.class, "released-checks.txt").lines().collect(Collectors.toSet());
 
     private static final Map<Method, Boolean> ALLOWED = new ConcurrentHashMap<>();
@@ -64,7 +64,7 @@ final class DirectCallPolicy {
 
     private DirectCallPolicy() {}
 
-    static boolean areAllowed(Class<?> checks, Method property) {
+    static boolean allowsDirectCalls(Class<?> checks, Method property) {
         return property.getDeclaringClass() == checks && ALLOWED.computeIfAbsent(property, DirectCallPolicy::decide);
     }
 
@@ -74,7 +74,7 @@ final class DirectCallPolicy {
      */
     static boolean isReleased(Method check) {
         String checks = check.getDeclaringClass().getName().replace("gossipkit.tests.", "");
-        return RELEASED.contains(Stream.of(check.getParameterTypes())
+        return RELEASED_CHECKS.contains(Stream.of(check.getParameterTypes())
                 .map(Class::getSimpleName)
                 .collect(Collectors.joining(",", checks + "#" + check.getName() + "(", ")")));
     }
@@ -84,7 +84,7 @@ final class DirectCallPolicy {
         boolean released = isReleased(property);
         return isStateless(checks)
                 && (released
-                        || Stream.of(property.getParameters()).allMatch(DirectCallPolicy::fitsToken)
+                        || Stream.of(property.getParameters()).allMatch(DirectCallPolicy::fitsReplayToken)
                                 && !mayHoldSubject(checks))
                 && !SCANS.computeIfAbsent(new Scan(checks, !released), Scan::needsEngine);
     }
@@ -109,7 +109,7 @@ final class DirectCallPolicy {
      * Whether a replay token can hold that argument: a history, or a scalar from jqwik's default generators. Any other
      * generator may call the tested class, and a token would not repeat those calls.
      */
-    private static boolean fitsToken(Parameter parameter) {
+    private static boolean fitsReplayToken(Parameter parameter) {
         ForAll source = parameter.getAnnotation(ForAll.class);
         if (source == null) {
             return false;

@@ -16,26 +16,26 @@ final class DroppedChecks {
     private DroppedChecks() {}
 
     /**
-     * The ids of the listed checks. A listed guarantee adds its checks with later tasks and at scale.
+     * The ids of the listed checks. For a listed guarantee, all its {@link Guarantee#possibleChecks} are dropped.
      *
      * @param droppedTasks their checks may be named, but are not returned
      * @throws UsageError if an id is unknown, or a task would have no visible check left
      */
-    static Set<String> read(CardNode list, Lab card, Set<String> droppedTasks) {
-        CheckCatalogue catalogue = new CheckCatalogue(card, CheckCatalogue.shownClasses(card), List.of());
+    static Set<String> read(CardNode list, Lab lab, Set<String> droppedTasks) {
+        CheckCatalogue catalogue = new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), List.of());
         List<Item> tasks =
-                Stream.concat(card.items().stream(), Stream.of(Item.GUARANTEES)).toList();
-        List<String> known =
-                tasks.stream().flatMap(task -> visible(catalogue, task)).toList();
+                Stream.concat(lab.items().stream(), Stream.of(Item.GUARANTEES)).toList();
+        List<String> visibleIds =
+                tasks.stream().flatMap(task -> visibleIdsOf(catalogue, task)).toList();
         Set<String> dropped = new TreeSet<>();
-        list.elements().forEach(entry -> dropped.add(idOf(entry, known)));
-        for (Guarantee guarantee : card.guarantees()) {
+        list.elements().forEach(entry -> dropped.add(idOf(entry, visibleIds)));
+        for (Guarantee guarantee : lab.guarantees()) {
             if (dropped.contains(guarantee.check())) {
-                guarantee.possibleChecks().filter(known::contains).forEach(dropped::add);
+                guarantee.possibleChecks().filter(visibleIds::contains).forEach(dropped::add);
             }
         }
         for (Item task : tasks) {
-            List<String> ids = visible(catalogue, task).toList();
+            List<String> ids = visibleIdsOf(catalogue, task).toList();
             if (droppedTasks.contains(task.id())) {
                 ids.forEach(dropped::remove);
             } else if (!ids.isEmpty() && dropped.containsAll(ids)) {
@@ -49,16 +49,16 @@ final class DroppedChecks {
         return dropped;
     }
 
-    private static Stream<String> visible(CheckCatalogue catalogue, Item task) {
+    private static Stream<String> visibleIdsOf(CheckCatalogue catalogue, Item task) {
         return catalogue.of(task).stream().filter(check -> !check.hidden()).map(CheckInfo::id);
     }
 
-    private static String idOf(CardNode entry, List<String> known) {
+    private static String idOf(CardNode entry, List<String> visibleIds) {
         String id = entry.text();
-        if (!known.contains(id)) {
-            String nearest = NearestNames.typoOf(id, known)
+        if (!visibleIds.contains(id)) {
+            String nearest = NearestNames.typoOf(id, visibleIds)
                     .map(one -> "; did you mean " + one + "?")
-                    .orElseGet(() -> NearestNames.suggest(id, known));
+                    .orElseGet(() -> NearestNames.suggest(id, visibleIds));
             throw entry.wrong("names \"" + Harmless.line(id, Harmless.CHARS_MAX)
                     + "\", which is no visible check of this lab" + nearest
                     + " To drop a hidden check, delete it from the course");

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record Guarantee(String check, String sentence, List<Item> laterTasks, List<String> dependsOn) {
 
-    /** The id of the check that plays the runs with a later task. */
+    /** The id of the check that tests this guarantee in runs that also use the later task's operations. */
     public String checkWith(Item laterTask) {
         return check + "-with-" + CheckInfo.kebab(laterTask.id());
     }
@@ -24,7 +24,7 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return check + "-at-scale";
     }
 
-    /** The ids of the guarantee's required checks, beginning with the check that decides the pass. */
+    /** The ids of the checks that the lab must define: the one that decides the pass, then one per later task. */
     public Stream<String> checks() {
         return Stream.concat(Stream.of(check), laterTasks.stream().map(this::checkWith));
     }

@@ -11,12 +11,11 @@ public final class JavaSetting {
 
     private final Optional<CardNode> root;
 
-    /** Parses the text of a {@code course.yaml}; errors name that file. */
     public JavaSetting(String file, String text) {
         root = CardNode.readIfAny(file, text);
     }
 
-    /** The release of the labs that set none of their own. */
+    /** The Java release of the labs that set none of their own. */
     public JavaRelease ofCourse() {
         return find(KEY).map(JavaSetting::release).orElse(JavaRelease.DEFAULT);
     }

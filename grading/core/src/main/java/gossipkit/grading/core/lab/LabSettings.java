@@ -25,7 +25,7 @@ final class LabSettings {
     private static final String RULES = "rules";
     private static final String LATE = "late";
     private static final String PARTS = "parts";
-    private static final String CAP = "maxIfNotPassed";
+    private static final String MAX_IF_NOT_PASSED = "maxIfNotPassed";
     private static final String AUTOGRADER = "autograderPoints";
 
     static final List<String> KEYS = List.of(
@@ -38,40 +38,41 @@ final class LabSettings {
             RULES,
             LATE,
             PARTS,
-            CAP,
+            MAX_IF_NOT_PASSED,
             AUTOGRADER,
             JavaSetting.KEY,
             DroppedChecks.KEY);
 
-    private static final int FULL = 100;
+    private static final int TOTAL = 100;
     private static final int HINTS_MAX = 3;
 
     private LabSettings() {}
 
     /** Applies the settings to a lab as its {@code lab.yaml} defines it. */
-    static Lab apply(CardNode settings, Lab card, Optional<String> course) {
-        Map<String, CardNode> keys = keys(settings, card);
+    static Lab apply(CardNode settings, Lab original, Optional<String> course) {
+        Map<String, CardNode> keys = keys(settings, original);
         Map<String, Integer> points =
-                find(keys, POINTS).map(node -> points(node, card)).orElse(Map.of());
+                find(keys, POINTS).map(node -> points(node, original)).orElse(Map.of());
         SortedSet<String> dropped = new TreeSet<>(points.keySet());
+        // A task is dropped by giving it 0 points.
         dropped.removeIf(item -> points.get(item) > 0);
-        Prerequisites needs = Prerequisites.of(card);
+        Prerequisites prerequisites = Prerequisites.of(original);
         boolean guarantees = find(keys, GUARANTEES)
                 .map(CardNode::yesOrNo)
-                .orElse(needs.ofGuarantees().stream().map(Item::id).noneMatch(dropped::contains));
-        if (!guarantees && !card.guarantees().isEmpty()) {
+                .orElse(prerequisites.ofGuarantees().stream().map(Item::id).noneMatch(dropped::contains));
+        if (!guarantees && !original.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
-        find(keys, DroppedChecks.KEY).ifPresent(list -> dropped.addAll(DroppedChecks.read(list, card, dropped)));
+        find(keys, DroppedChecks.KEY).ifPresent(list -> dropped.addAll(DroppedChecks.read(list, original, dropped)));
         if (keys.containsKey(LATE) && !keys.containsKey(DEADLINE)) {
             throw keys.get(LATE).wrongKey("needs a deadline: add one, such as \"deadline: 2027-03-01 23:59\"");
         }
-        return card.with(
-                find(keys, PASS_MARK).map(CardNode::percent).orElse(card.passMark()),
+        return original.with(
+                find(keys, PASS_MARK).map(CardNode::percent).orElse(original.passMark()),
                 item -> points.getOrDefault(item.id(), item.points()),
                 find(keys, MISTAKES)
-                        .map(node -> chosenMistakes(node, card, dropped))
-                        .orElseGet(() -> needs.mistakesWithout(dropped)),
+                        .map(node -> chosenMistakes(node, original, dropped))
+                        .orElseGet(() -> prerequisites.mistakesWithout(dropped)),
                 new CourseTerms(
                         course,
                         find(keys, DEADLINE)
@@ -81,15 +82,15 @@ final class LabSettings {
                         dropped,
                         find(keys, LATE).map(LatePolicy::read),
                         find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
-                        find(keys, CAP).map(node -> node.number(0, FULL)),
+                        find(keys, MAX_IF_NOT_PASSED).map(node -> node.number(0, TOTAL)),
                         find(keys, AUTOGRADER).map(LabSettings::autograderPoints),
-                        find(keys, RULES).map(node -> rules(node, card)).orElse(true)),
-                card.java());
+                        find(keys, RULES).map(node -> rules(node, original)).orElse(true)),
+                original.java());
     }
 
-    private static Map<String, CardNode> keys(CardNode settings, Lab card) {
+    private static Map<String, CardNode> keys(CardNode settings, Lab original) {
         settings.entriesIfAny().forEach((key, node) -> {
-            if (!KEYS.contains(key) && card.item(key).isPresent()) {
+            if (!KEYS.contains(key) && original.item(key).isPresent()) {
                 throw node.wrongKey("belongs below \"points:\", and further to the right");
             }
         });
@@ -101,37 +102,37 @@ final class LabSettings {
     }
 
     /** The points must add up to 100, because marks, pass marks and gradebooks all assume that. */
-    private static Map<String, Integer> points(CardNode all, Lab card) {
+    private static Map<String, Integer> points(CardNode all, Lab original) {
         Map<String, Integer> points = new HashMap<>();
-        all.entriesAmong(card.items().stream().map(Item::id).toList(), "task")
-                .forEach((item, node) -> points.put(item, node.number(0, FULL)));
-        for (Part part : card.parts()) {
-            boolean bonus = !part.equals(card.exercise());
-            List<String> each = part.items().stream()
+        all.entriesAmong(original.items().stream().map(Item::id).toList(), "task")
+                .forEach((item, node) -> points.put(item, node.number(0, TOTAL)));
+        for (Part part : original.parts()) {
+            boolean bonus = !part.equals(original.exercise());
+            List<String> taskPoints = part.items().stream()
                     .map(item -> item.id() + " " + points.getOrDefault(item.id(), item.points()))
                     .toList();
             int sum = part.items().stream()
                     .mapToInt(item -> points.getOrDefault(item.id(), item.points()))
                     .sum();
-            if (sum != FULL && !(bonus && sum == 0)) {
-                throw all.wrongKey("of " + (bonus ? "the bonus of " : "") + card + " add up to " + sum + ", not to "
-                        + FULL + ": " + (sum < FULL ? "add " : "take away ") + Math.abs(FULL - sum) + ". They are "
-                        + String.join(", ", each));
+            if (sum != TOTAL && !(bonus && sum == 0)) {
+                throw all.wrongKey("of " + (bonus ? "the bonus of " : "") + original + " add up to " + sum + ", not to "
+                        + TOTAL + ": " + (sum < TOTAL ? "add " : "take away ") + Math.abs(TOTAL - sum) + ". They are "
+                        + String.join(", ", taskPoints));
             }
         }
         return points;
     }
 
-    private static List<ClassicMistake> chosenMistakes(CardNode node, Lab card, Set<String> dropped) {
+    private static List<ClassicMistake> chosenMistakes(CardNode node, Lab original, Set<String> dropped) {
         List<String> known =
-                card.classicMistakes().stream().map(ClassicMistake::letter).toList();
+                original.classicMistakes().stream().map(ClassicMistake::letter).toList();
         List<String> letters = node.oneOrMoreTexts();
         for (String letter : letters) {
             if (!known.contains(letter)) {
                 throw node.wrongKey("must be a list of some of these letters: " + known);
             }
         }
-        List<ClassicMistake> chosen = card.classicMistakes().stream()
+        List<ClassicMistake> chosen = original.classicMistakes().stream()
                 .filter(mistake -> letters.contains(mistake.letter()))
                 .toList();
         for (ClassicMistake mistake : chosen) {
@@ -144,9 +145,9 @@ final class LabSettings {
         return chosen;
     }
 
-    private static boolean rules(CardNode node, Lab card) {
-        if (!node.yesOrNo() && card.essential().isEmpty()) {
-            throw node.wrongKey("cannot be false, since the lab " + card
+    private static boolean rules(CardNode node, Lab original) {
+        if (!node.yesOrNo() && original.essential().isEmpty()) {
+            throw node.wrongKey("cannot be false, since the lab " + original
                     + " has no essential checks. Remove it, or give the tasks an \"essential\" check in lab.yaml");
         }
         return node.yesOrNo();
@@ -158,11 +159,11 @@ final class LabSettings {
             if (!name.matches("\\p{L}[\\p{L}\\d _-]{0,39}") || name.matches("(?i)name|reason|points|mark|days|until")) {
                 throw node.wrongKey("cannot be the name of a part: write a word and its points, such as \"essay: 10\"");
             }
-            parts.put(name.toLowerCase(Locale.ROOT), node.number(1, FULL));
+            parts.put(name.toLowerCase(Locale.ROOT), node.number(1, TOTAL));
         });
         int sum = parts.values().stream().mapToInt(Integer::intValue).sum();
-        if (sum != FULL) {
-            throw all.wrongKey("add up to " + sum + ", not to " + FULL);
+        if (sum != TOTAL) {
+            throw all.wrongKey("add up to " + sum + ", not to " + TOTAL);
         }
         return parts;
     }
@@ -182,7 +183,7 @@ final class LabSettings {
         if (!terms.parts().isEmpty()) {
             terms.parts().forEach(settings.putObject(PARTS)::put);
         }
-        terms.maxIfNotPassed().ifPresent(cap -> settings.put(CAP, cap));
+        terms.maxIfNotPassed().ifPresent(cap -> settings.put(MAX_IF_NOT_PASSED, cap));
         terms.autograderPoints().ifPresent(most -> settings.put(AUTOGRADER, most.toPlainString()));
         settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * The penalty for a late submission, from the key {@code late} of {@code course.yaml}.
  *
- * @param grace a delay up to this is free; a longer one counts from the deadline
+ * @param grace a delay up to this costs nothing; a longer one counts from the deadline
  * @param percent whether {@code perDay} is a percentage of the earned mark, and not points
  * @param maxDays a later submission gets no mark
  */
@@ -59,8 +59,7 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
         maxDays.ifPresent(days -> late.put(MAX_DAYS, days));
     }
 
-    /** This policy with another cost for each day. */
-    public LatePolicy costing(BigDecimal points) {
+    public LatePolicy withPointsPerDay(BigDecimal points) {
         return new LatePolicy(grace, points, false, maxDays);
     }
 

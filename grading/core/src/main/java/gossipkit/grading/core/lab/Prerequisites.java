@@ -16,11 +16,11 @@ public final class Prerequisites {
     private final Map<String, List<Item>> needs = new HashMap<>();
 
     /** @throws UsageError if {@code lab.yaml} names a task or a mistake that the lab does not have */
-    Prerequisites(Lab lab, CardNode card) {
+    Prerequisites(Lab lab, CardNode labYaml) {
         this.lab = lab;
         List<String> keys = new ArrayList<>(List.of(GUARANTEES));
         lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
-        card.find("needs")
+        labYaml.find("needs")
                 .ifPresentOrElse(
                         all -> all.entriesAmong(keys, "key")
                                 .forEach((key, ids) -> needs.put(key, tasks(ids, lab.items()))),
@@ -63,7 +63,10 @@ public final class Prerequisites {
         return needs.getOrDefault(GUARANTEES, first);
     }
 
-    /** The mistakes that a check still looks for, and whose symptom cannot come from skipping a dropped task. */
+    /**
+     * The classic mistakes that still count if those tasks and checks are dropped. A mistake does not count if no
+     * remaining check looks for it, or if skipping a dropped task could cause its symptom.
+     */
     List<ClassicMistake> mistakesWithout(Set<String> dropped) {
         return lab.classicMistakes().stream()
                 .filter(mistake -> !mistake.isUnseenWithout(dropped))

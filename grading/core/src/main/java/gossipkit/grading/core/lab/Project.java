@@ -26,16 +26,15 @@ import java.util.stream.Stream;
  */
 public final class Project {
 
-    /** The file of the index that has the {@link ProjectOutline}. */
     public static final String OUTLINE = "outline.json";
 
-    /** The list in the index of a learner's grader with the tasks whose checks are all hidden. */
+    /** The index file in a learner's grader that lists the tasks whose checks are all hidden. */
     public static final String HIDDEN_TASKS = "hidden-tasks.txt";
 
-    /** The list in the index with the libraries that the tests use. */
+    /** The index file that lists the libraries that the tests use. */
     public static final String TEST_LIBRARIES = "test-libraries.txt";
 
-    /** The list in the index with further libraries that learners' own tests may use. */
+    /** The index file that lists further libraries that learners' own tests may use. */
     public static final String OFFERED_LIBRARIES = "offered-libraries.txt";
 
     static final Project EMPTY = empty();
@@ -45,7 +44,7 @@ public final class Project {
     private final Map<String, Path> unpacked = new HashMap<>();
     private ProjectOutline outline;
     private ClassLoader libraryLoader;
-    private TestListingLoader listed;
+    private TestListingLoader testLoader;
 
     Project(String lab, ProjectJar jar) {
         this.lab = lab;
@@ -63,7 +62,6 @@ public final class Project {
         return isConverted() ? EMPTY : this;
     }
 
-    /** The types that a submission must fit. */
     public synchronized ProjectOutline outline() {
         if (outline == null) {
             try {
@@ -75,7 +73,7 @@ public final class Project {
         return outline;
     }
 
-    /** Whether release 1.2.0 or 1.3.0 has imported the lab, so that its folder has four modules. */
+    /** Whether the lab has the old layout of four modules, in which releases 1.2.0 and 1.3.0 imported labs. */
     public boolean isConverted() {
         return outline().converted();
     }
@@ -91,12 +89,10 @@ public final class Project {
         return texts(Folder.GIVEN, false);
     }
 
-    /** The sources of the tests, by their paths in their packages. */
     public SortedMap<String, String> tests(boolean hidden) {
         return texts(Folder.TESTS, hidden);
     }
 
-    /** Whether any source of the tests is hidden, or has a hidden part. */
     public boolean hasHiddenTests() {
         return !jar.read(Folder.TESTS.path(true)).isEmpty();
     }
@@ -166,10 +162,10 @@ public final class Project {
 
     /** The test classes, for reflection. */
     public synchronized TestListingLoader listed() {
-        if (listed == null) {
-            listed = new TestListingLoader(lab, this);
+        if (testLoader == null) {
+            testLoader = new TestListingLoader(lab, this);
         }
-        return listed;
+        return testLoader;
     }
 
     /** All its files and {@code lab.yaml}, by their paths on the class path. */
@@ -193,8 +189,8 @@ public final class Project {
         return texts;
     }
 
-    /** The path in a handout's folder of jars for one of the {@link #entries}. Maven needs a library as a file. */
-    public static String besideJars(String entry) {
+    /** Where a handout stores one of the {@link #entries} outside the jar, since Maven needs a library as a file. */
+    public static String pathInHandout(String entry) {
         return entry.replaceFirst(ProjectJar.rootOf("(\\w+)") + "project/", "labs/$1/");
     }
 
@@ -203,9 +199,9 @@ public final class Project {
             return List.of();
         }
 
-        // That folder is a Maven repository: group, artifact, version, jar.
+        // A handout keeps the kit's jar in a Maven repository, three folders deep: group, artifact, version.
         Path handedOut = CodeSources.of(Project.class)
-                .resolveSibling("../../../" + besideJars(ProjectJar.rootOf(lab) + folder.path(false)))
+                .resolveSibling("../../../" + pathInHandout(ProjectJar.rootOf(lab) + folder.path(false)))
                 .normalize();
         return CourseFolder.entries(
                 Files.isDirectory(handedOut) ? handedOut : unpack(folder.path(false), () -> read(folder, false)));

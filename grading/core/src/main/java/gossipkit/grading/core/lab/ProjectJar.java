@@ -27,9 +27,9 @@ public interface ProjectJar {
         DATA,
         LIBRARIES,
         TEST_LIBRARIES,
-        /** The further jars of the build file, which only learners' own tests get. */
+        /** The build file's other jars, which only learners' own tests may use. */
         OFFERED,
-        /** The tests as they compile with the reference. They are only listed, and never run. */
+        /** The tests, compiled against the reference. They are only listed, and never run. */
         CLASSES,
         /** The classes of the reference that these tests need, without any code. */
         DECLARATIONS;
@@ -65,11 +65,11 @@ public interface ProjectJar {
     static ProjectJar onClassPath(String lab) {
         return prefix -> {
             String folder = rootOf(lab) + prefix;
-            URL card = ProjectJar.class.getResource("/" + rootOf(lab) + "lab.yaml");
+            URL labYaml = ProjectJar.class.getResource("/" + rootOf(lab) + "lab.yaml");
             SortedMap<String, byte[]> files = new TreeMap<>();
             try {
                 // Not closed: the JDK shares it between all connections.
-                JarFile jar = ((JarURLConnection) card.openConnection()).getJarFile();
+                JarFile jar = ((JarURLConnection) labYaml.openConnection()).getJarFile();
                 for (JarEntry entry : Collections.list(jar.entries())) {
                     if (entry.getName().startsWith(folder) && !entry.isDirectory()) {
                         try (InputStream content = jar.getInputStream(entry)) {

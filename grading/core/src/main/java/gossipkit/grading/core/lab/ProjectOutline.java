@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param required the types that learners write, as far as tests or given files name them
  * @param given the types that learners get
  * @param otherPackages packages from which a submission is moved into those of the project
- * @param converted whether release 1.2.0 or 1.3.0 has imported the lab
+ * @param converted whether the lab has the old layout of four modules, from release 1.2.0 or 1.3.0
  * @param assertions whether {@code assert} is on in submissions
  * @param includeDisabled whether tests run although they are marked as disabled
  * @param isolateTests whether each test gets new static fields, unlike under JUnit
@@ -26,12 +26,10 @@ public record ProjectOutline(
         boolean includeDisabled,
         boolean isolateTests) {
 
-    /** The package of the main class; empty if it is in none. */
     public String mainPackage() {
         return ClassFiles.packageName(mainClass);
     }
 
-    /** The types that learners write or get. */
     public List<String> types() {
         return Stream.concat(required.stream(), given.stream()).toList();
     }

@@ -42,7 +42,6 @@ public final class TestListingLoader extends ClassLoader {
                 .map(bytes -> parsed.computeIfAbsent(type.getName(), name -> ClassFiles.parse(bytes)));
     }
 
-    /** Whether the sources that learners get lack that class. */
     boolean isHidden(Class<?> type) {
         return all.containsKey(type.getName()) && !visible.containsKey(type.getName());
     }
@@ -68,8 +67,8 @@ public final class TestListingLoader extends ClassLoader {
     }
 
     private synchronized Class<?> define(String name) {
-        Class<?> known = findLoadedClass(name);
+        Class<?> loaded = findLoadedClass(name);
         byte[] bytes = all.getOrDefault(name, declarations.get(name));
-        return known != null ? known : defineClass(name, bytes, 0, bytes.length);
+        return loaded != null ? loaded : defineClass(name, bytes, 0, bytes.length);
     }
 }

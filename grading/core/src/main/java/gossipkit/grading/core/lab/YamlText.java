@@ -23,8 +23,8 @@ public final class YamlText {
     private static final Pattern ODD_SPACE = Pattern.compile(" *(- +)?[A-Za-z][\\w-]*:[\\h&&[^ \\t]].*");
     private static final Pattern NO_SPACE = Pattern.compile(" *(- +)?[A-Za-z][\\w-]*:\\S.*");
     private static final Pattern NO_COLON = Pattern.compile(" *[A-Za-z][^:#]*(#.*)?");
-    private static final Pattern DASH = Pattern.compile(" *-[^-\\s].*");
-    private static final Pattern TAB = Pattern.compile(" *\\t\\s*[^\\s#].*");
+    private static final Pattern DASH_WITHOUT_SPACE = Pattern.compile(" *-[^-\\s].*");
+    private static final Pattern TAB_INDENT = Pattern.compile(" *\\t\\s*[^\\s#].*");
 
     private final String file;
     private final String text;
@@ -36,12 +36,7 @@ public final class YamlText {
         this.lines = text.lines().toList();
     }
 
-    /**
-     * The document in the text, unless there are only comments.
-     *
-     * @param file its name, for errors
-     * @throws UsageError if it is not YAML
-     */
+    /** The document; empty if there are only comments. Invalid YAML causes a {@link UsageError} that names the file. */
     public static Optional<Node> parse(String file, String text) {
         return new YamlText(file, text).parse();
     }
@@ -72,20 +67,20 @@ public final class YamlText {
     }
 
     private UsageError explain(MarkedYamlEngineException e) {
-        int problem = line(e.getProblemMark()).orElse(0);
-        int began = line(e.getContextMark()).orElse(problem);
+        int problemLine = line(e.getProblemMark()).orElse(0);
+        int contextLine = line(e.getContextMark()).orElse(problemLine);
         String context = String.valueOf(e.getContext());
         if (context.contains("quoted scalar") && e.getProblem().contains("found unexpected")) {
-            return error(began, "the quotation mark is not closed");
+            return error(contextLine, "the quotation mark is not closed");
         }
         if (context.contains("flow sequence") || context.contains("flow mapping")) {
-            return error(began, "the bracket is not closed, or a comma is missing in it");
+            return error(contextLine, "the bracket is not closed, or a comma is missing in it");
         }
         if (context.contains("single document")) {
-            return error(problem, "delete this line: the file can only hold one document");
+            return error(problemLine, "delete this line: the file can only hold one document");
         }
         boolean keyWithoutColon = context.contains("simple key");
-        int line = keyWithoutColon ? began : problem;
+        int line = keyWithoutColon ? contextLine : problemLine;
         return typoUpTo(line).orElseGet(() -> error(line, advice(e, line)));
     }
 
@@ -119,12 +114,12 @@ public final class YamlText {
     }
 
     private Optional<UsageError> typoIn(int line) {
-        return Optional.ofNullable(line < lines.size() ? mend(lines.get(line)) : null)
-                .map(mend -> error(line, mend));
+        return Optional.ofNullable(line < lines.size() ? fixFor(lines.get(line)) : null)
+                .map(fix -> error(line, fix));
     }
 
-    private static String mend(String line) {
-        if (TAB.matcher(line).matches()) {
+    private static String fixFor(String line) {
+        if (TAB_INDENT.matcher(line).matches()) {
             return "indent with spaces, not with a tab";
         }
         if (ODD_SPACE.matcher(line).matches()) {
@@ -133,7 +128,7 @@ public final class YamlText {
         if (NO_SPACE.matcher(line).matches()) {
             return "put a space after the colon";
         }
-        if (DASH.matcher(line).matches()) {
+        if (DASH_WITHOUT_SPACE.matcher(line).matches()) {
             return "put a space after the dash";
         }
         return NO_COLON.matcher(line).matches() ? "put a colon and a space between the key and its value" : null;

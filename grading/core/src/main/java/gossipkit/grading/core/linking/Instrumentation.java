@@ -51,6 +51,7 @@ public final class Instrumentation {
         Type[] parameters = Type.getArgumentTypes(descriptor);
         Type result = Type.getReturnType(descriptor);
         MethodNode code = new MethodNode();
+        // Drops the message argument.
         if (parameters.length > 2) {
             code.visitInsn(Opcodes.POP);
         }
@@ -86,17 +87,17 @@ public final class Instrumentation {
         return ClassFiles.edited(
                 classFile,
                 type -> type.methods.forEach(method -> {
-                    // The kit's own hook would give such a property another seed, and only in the grader's process.
+                    // With @Check, a property would get another seed, but only in the grader's process.
                     Optional.ofNullable(method.visibleAnnotations)
                             .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
-                    meter(method.instructions, type.sourceFile);
+                    reportCalls(method.instructions, type.sourceFile);
                     if (isTest(method)) {
-                        markEnds(method.instructions);
+                        reportEntryAndExit(method.instructions);
                     }
                 }));
     }
 
-    /** Courses have annotations of their own for tests, such as {@code PublicTest}. */
+    /** Matches by suffix, since courses have their own test annotations, such as {@code PublicTest}. */
     private static boolean isTest(MethodNode method) {
         return method.instructions.size() > 0
                 && method.visibleAnnotations != null
@@ -105,7 +106,7 @@ public final class Instrumentation {
                 && method.visibleAnnotations.stream().noneMatch(one -> one.desc.matches(".*/(Before|After)\\w*;"));
     }
 
-    private static void markEnds(InsnList code) {
+    private static void reportEntryAndExit(InsnList code) {
         Stream.of(code.toArray())
                 .filter(exit -> exit.getOpcode() >= Opcodes.IRETURN && exit.getOpcode() <= Opcodes.RETURN)
                 .forEach(exit ->
@@ -113,7 +114,7 @@ public final class Instrumentation {
         code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beginMethod", "()V"));
     }
 
-    private static void meter(InsnList code, String file) {
+    private static void reportCalls(InsnList code, String file) {
         int line = 0;
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof LineNumberNode number) {

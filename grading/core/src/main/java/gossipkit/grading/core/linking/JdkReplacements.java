@@ -20,7 +20,9 @@ import org.objectweb.asm.Type;
 /** Finds and calls the static methods that simulate JDK members. Each names its members with {@link Replaces}. */
 final class JdkReplacements {
 
-    private static final Set<String> OVERLOADS = Set.of("java.lang.String", "java.io.File", "java.nio.charset.Charset");
+    /** An {@code Object} parameter matches these types, so that one method can replace several overloads. */
+    private static final Set<String> PASSED_AS_OBJECT =
+            Set.of("java.lang.String", "java.io.File", "java.nio.charset.Charset");
 
     private final Map<String, List<Method>> byMember = new HashMap<>();
 
@@ -36,7 +38,6 @@ final class JdkReplacements {
         }
     }
 
-    /** The method that replaces the member with that descriptor. */
     Optional<Method> find(String owner, String name, String descriptor, boolean hasReceiver) {
         return byMember.getOrDefault(owner + "." + name, List.of()).stream()
                 .filter(method -> fits(method, Type.getArgumentTypes(descriptor), hasReceiver ? 1 : 0))
@@ -51,7 +52,7 @@ final class JdkReplacements {
 
     private static boolean fits(Class<?> parameter, Type argument) {
         return Type.getType(parameter).equals(argument)
-                || parameter == Object.class && OVERLOADS.contains(argument.getClassName());
+                || parameter == Object.class && PASSED_AS_OBJECT.contains(argument.getClassName());
     }
 
     static Consumer<MethodVisitor> call(Method method) {
@@ -64,13 +65,13 @@ final class JdkReplacements {
     static Consumer<MethodVisitor> construct(String owner, Method method) {
         Class<?> result = method.getReturnType();
         return call(method).andThen(code -> {
-            String parameters = result.isRecord() ? spread(result, code) : result.descriptorString();
+            String parameters = result.isRecord() ? unpackRecord(result, code) : result.descriptorString();
             code.visitMethodInsn(Opcodes.INVOKESPECIAL, owner, "<init>", "(" + parameters + ")V", false);
         });
     }
 
     /** Replaces the record on the stack with its components, and returns their descriptors. */
-    private static String spread(Class<?> type, MethodVisitor code) {
+    private static String unpackRecord(Class<?> type, MethodVisitor code) {
         StringBuilder descriptors = new StringBuilder();
         for (RecordComponent component : type.getRecordComponents()) {
             code.visitInsn(Opcodes.DUP);

@@ -45,7 +45,7 @@ public enum JdkSimulation {
     private static final String CLOCK_TYPE = "Ljava/time/Clock;";
     private static final String STRING = "Ljava/lang/String;";
 
-    private static final Map<String, String> GENERATORS = Map.of(
+    private static final Map<String, String> RANDOM_TYPES = Map.of(
             "java/util/concurrent/ThreadLocalRandom",
             "java/util/Random",
             "java/security/SecureRandom",
@@ -59,19 +59,19 @@ public enum JdkSimulation {
             "java/io/RandomAccessFile", Type.getInternalName(SeekableFile.class),
             "org/junit/jupiter/api/io/TempDir", Type.getInternalName(MemoryTempDir.class));
 
-    private final List<Class<?>> standIns;
+    private final List<Class<?>> simulations;
     private final JdkReplacements replacements;
 
-    JdkSimulation(Class<?>... standIns) {
-        this.standIns = List.of(standIns);
-        this.replacements = new JdkReplacements(this.standIns);
+    JdkSimulation(Class<?>... simulations) {
+        this.simulations = List.of(simulations);
+        this.replacements = new JdkReplacements(this.simulations);
     }
 
     /** The names of the kit's classes that rewritten code uses, which the gate must allow. */
     public List<String> types() {
         Stream<Class<?>> more =
                 this == FILES ? Stream.of(MemoryFile.class, SeekableFile.class, MemoryTempDir.class) : Stream.empty();
-        return Stream.concat(standIns.stream(), more).map(Class::getName).toList();
+        return Stream.concat(simulations.stream(), more).map(Class::getName).toList();
     }
 
     /** Extends the gate to allow the JDK types that these simulations need. */
@@ -87,7 +87,7 @@ public enum JdkSimulation {
     public byte[] in(byte[] classFile) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         ClassVisitor calls = new Calls(this == FILES ? renaming(FILE_TYPES, writer) : writer);
-        new ClassReader(classFile).accept(renaming(GENERATORS, calls), 0);
+        new ClassReader(classFile).accept(renaming(RANDOM_TYPES, calls), 0);
         return writer.toByteArray();
     }
 

@@ -30,7 +30,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class AssertionSearch {
 
-    /** Only the methods of libraries are judged by their names. */
+    /** Matches {@code owner.method} of library calls that may assert. Other methods are judged by their code. */
     private static final Pattern ASSERTING_CALL = Pattern.compile("[aA]ssert(?!ionStatus|ion(Failed)?Error)|/truth/"
             + "|BDDMockito.then|junit/rules/(Err|Exp)|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
 
@@ -40,7 +40,7 @@ final class AssertionSearch {
 
     private final Collection<ClassNode> tests;
     private final Map<String, ClassNode> searched = new HashMap<>();
-    private final Map<String, Set<String>> lineages = new HashMap<>();
+    private final Map<String, Set<String>> supertypeCache = new HashMap<>();
     private final Set<String> underTest = new HashSet<>();
 
     /** @param given the top-level classes among those of the reference that are not under test */
@@ -90,7 +90,7 @@ final class AssertionSearch {
                             isCalled(method, call) || hasSupertype(owner) && !Modifier.isStatic(method.access));
         }
         Stream<MethodNode> overriding = searched.values().stream()
-                .filter(type -> lineageOf(type.name).contains(call.owner))
+                .filter(type -> selfAndSupertypesOf(type.name).contains(call.owner))
                 .flatMap(type -> type.methods.stream())
                 .filter(method -> isCalled(method, call));
         return Stream.concat(declarationsOf(call), overriding);
@@ -104,12 +104,12 @@ final class AssertionSearch {
         return method.name.equals(call.name) && method.desc.equals(call.desc);
     }
 
-    private Set<String> lineageOf(String type) {
-        return lineages.computeIfAbsent(type, first -> GraphSearch.from(List.of(type), this::supertypesOf));
+    private Set<String> selfAndSupertypesOf(String type) {
+        return supertypeCache.computeIfAbsent(type, first -> GraphSearch.from(List.of(type), this::supertypesOf));
     }
 
     private Stream<MethodNode> declarationsOf(MethodInsnNode call) {
-        return lineageOf(call.owner).stream()
+        return selfAndSupertypesOf(call.owner).stream()
                 .filter(searched::containsKey)
                 .flatMap(type -> searched.get(type).methods.stream())
                 .filter(method -> isCalled(method, call));
@@ -132,26 +132,26 @@ final class AssertionSearch {
 
     /** To implement {@code finally}, {@code synchronized} and try-with-resources, javac catches and rethrows everything. */
     private static boolean isGeneratedThrow(AbstractInsnNode athrow, MethodNode method) {
-        AbstractInsnNode thrown = before(athrow).findFirst().orElseThrow();
+        AbstractInsnNode thrown = instructionsBefore(athrow).findFirst().orElseThrow();
         if (!(thrown instanceof VarInsnNode load)) {
             return thrown instanceof MethodInsnNode call
                     && GENERATED_ERROR.matcher(call.owner).matches();
         }
         boolean closesResource = calls(method).anyMatch(call -> call.name.equals("addSuppressed"));
-        return before(load)
+        return instructionsBefore(load)
                 .filter(code -> code instanceof VarInsnNode store
                         && store.getOpcode() == Opcodes.ASTORE
                         && store.var == load.var)
                 .limit(1)
                 .anyMatch(store -> method.tryCatchBlocks.stream()
                         .filter(block -> block.type == null || closesResource && block.type.endsWith("/Throwable"))
-                        .anyMatch(block -> before(block.handler)
+                        .anyMatch(block -> instructionsBefore(block.handler)
                                 .findFirst()
-                                .equals(before(store).findFirst())));
+                                .equals(instructionsBefore(store).findFirst())));
     }
 
-    /** The instructions before that one, the nearest first, without labels and line numbers. */
-    private static Stream<AbstractInsnNode> before(AbstractInsnNode code) {
+    /** The nearest comes first. Labels and line numbers are skipped. */
+    private static Stream<AbstractInsnNode> instructionsBefore(AbstractInsnNode code) {
         return Stream.iterate(code.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
                 .filter(one -> one.getOpcode() >= 0);
     }
@@ -159,11 +159,11 @@ final class AssertionSearch {
     /** A test may inherit a library's assertions. javac's null check for a method reference does not count. */
     private boolean isAssertion(MethodInsnNode call) {
         if (call.name.equals("requireNonNull")) {
-            return before(call).limit(1).noneMatch(code -> code.getOpcode() == Opcodes.DUP);
+            return instructionsBefore(call).limit(1).noneMatch(code -> code.getOpcode() == Opcodes.DUP);
         }
         return !call.name.startsWith("<")
                 && declarationsOf(call).findAny().isEmpty()
-                && lineageOf(call.owner).stream()
+                && selfAndSupertypesOf(call.owner).stream()
                         .filter(type -> !searched.containsKey(type) && !underTest.contains(type))
                         .anyMatch(type ->
                                 ASSERTING_CALL.matcher(type + "." + call.name).find());
@@ -180,10 +180,10 @@ final class AssertionSearch {
 
     /** The calls in a method, including its lambdas and method references. */
     private static Stream<MethodInsnNode> calls(MethodNode method) {
-        return Stream.of(method.instructions.toArray()).flatMap(AssertionSearch::targets);
+        return Stream.of(method.instructions.toArray()).flatMap(AssertionSearch::callsMadeBy);
     }
 
-    private static Stream<MethodInsnNode> targets(AbstractInsnNode code) {
+    private static Stream<MethodInsnNode> callsMadeBy(AbstractInsnNode code) {
         if (code instanceof InvokeDynamicInsnNode lambda) {
             return Stream.of(lambda.bsmArgs)
                     .filter(Handle.class::isInstance)

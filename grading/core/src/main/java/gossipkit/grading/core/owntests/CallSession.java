@@ -25,37 +25,37 @@ final class CallSession implements TestProcess.Answers, AutoCloseable {
 
     private final Implementation implementation;
     private final int callsMax;
-    private final Supplier<Duration> computed;
-    private final Duration deadline;
+    private final Supplier<Duration> cpuTime;
+    private final Duration cpuDeadline;
     private final long bytesBefore = usedBytes();
     private int calls;
     private boolean stopped;
 
-    /** @param computed gives the CPU time of the grader and of the tests' process so far */
-    CallSession(Implementation implementation, long secret, int callsMax, Supplier<Duration> computed) {
+    /** @param cpuTime gives the CPU time of the grader and of the tests' process so far */
+    CallSession(Implementation implementation, long secretSeed, int callsMax, Supplier<Duration> cpuTime) {
         this.implementation = implementation;
         this.callsMax = callsMax;
-        this.computed = computed;
-        this.deadline = computed.get().plus(Limits.COMPUTING_OF_RUN);
-        implementation.beginRun(secret);
+        this.cpuTime = cpuTime;
+        this.cpuDeadline = cpuTime.get().plus(Limits.COMPUTING_OF_RUN);
+        implementation.beginRun(secretSeed);
     }
 
     @Override
     public Optional<byte[]> to(byte[] call) throws IOException {
         calls++;
         stopped |= calls > callsMax
-                || calls % CALLS_BETWEEN_READINGS == 0 && computed.get().compareTo(deadline) > 0;
+                || calls % CALLS_BETWEEN_READINGS == 0 && cpuTime.get().compareTo(cpuDeadline) > 0;
         if (stopped) {
             return Optional.empty();
         }
         byte[] answer = implementation.answer(call);
         // Send no answer to an endless call: the place where it was stopped would reveal the implementation.
-        stopped = answer[0] == Protocol.ENDLESS || holdsTooMuch();
+        stopped = answer[0] == Protocol.ENDLESS || exceedsMemoryLimit();
         return stopped ? Optional.empty() : Optional.of(answer);
     }
 
     /** Garbage is collected only at twice the limit, so that a run near the limit does not collect after each call. */
-    private boolean holdsTooMuch() {
+    private boolean exceedsMemoryLimit() {
         if (usedBytes() - bytesBefore < 2 * BYTES_MAX) {
             return false;
         }
@@ -71,7 +71,6 @@ final class CallSession implements TestProcess.Answers, AutoCloseable {
         return calls;
     }
 
-    /** Whether a call got no answer, because the run had reached a limit. */
     boolean wasStopped() {
         return stopped;
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** The calls and answers of one run of a learner's test. The test need not run on a class that answers the same. */
+/**
+ * The calls and answers of one run of a learner's test. If another implementation gives the same answers, the test
+ * would have the same result there, and need not run on it.
+ */
 final class CallTranscript {
 
     /** A longer transcript is not kept: the test then runs on every implementation. */
@@ -20,11 +23,10 @@ final class CallTranscript {
     private record Exchange(byte[] call, byte[] answer) {}
 
     private final List<Exchange> exchanges = new ArrayList<>();
-    private final CRC32 checksum = new CRC32();
-    private final CRC32 ofCalls = new CRC32();
+    private final CRC32 answersChecksum = new CRC32();
+    private final CRC32 callsChecksum = new CRC32();
     private long bytes;
 
-    /** Wraps the answers, so that each call and its answer are recorded here. */
     Answers recording(Answers answers) {
         return call -> {
             Optional<byte[]> answer = answers.to(call);
@@ -34,9 +36,9 @@ final class CallTranscript {
     }
 
     private void add(Exchange exchange) {
-        checksum.update(exchange.answer());
-        ofCalls.update(exchange.call()[0]);
-        ofCalls.update(exchange.call(), HEADER_BYTES, exchange.call().length - HEADER_BYTES);
+        answersChecksum.update(exchange.answer());
+        callsChecksum.update(exchange.call()[0]);
+        callsChecksum.update(exchange.call(), HEADER_BYTES, exchange.call().length - HEADER_BYTES);
         bytes += exchange.call().length + exchange.answer().length;
         if (isComplete()) {
             exchanges.add(exchange);
@@ -47,12 +49,12 @@ final class CallTranscript {
 
     /** Whether another run has got different answers, even if a transcript was too long to keep. */
     boolean differsFrom(CallTranscript other) {
-        return checksum.getValue() != other.checksum.getValue();
+        return answersChecksum.getValue() != other.answersChecksum.getValue();
     }
 
     /** Equal for runs that call the same methods with the same arguments. */
     long callHash() {
-        return ofCalls.getValue();
+        return callsChecksum.getValue();
     }
 
     private boolean isComplete() {

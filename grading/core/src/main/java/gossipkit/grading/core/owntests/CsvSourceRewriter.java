@@ -57,12 +57,12 @@ final class CsvSourceRewriter {
                     .map(SubjectSources::projectOf)
                     .findFirst()
                     .orElse("");
-            String beside = type.name.substring(0, type.name.lastIndexOf('/') + 1);
+            String folder = type.name.substring(0, type.name.lastIndexOf('/') + 1);
             List<String> names = new ArrayList<>();
             for (String name : remove(source, "resources")) {
-                names.add(add(name, project + "src/test/resources/" + (name.startsWith("/") ? "" : beside) + name));
+                names.add(embed(name, project + "src/test/resources/" + (name.startsWith("/") ? "" : folder) + name));
             }
-            remove(source, "files").forEach(name -> names.add(add(name, project + name)));
+            remove(source, "files").forEach(name -> names.add(embed(name, project + name)));
             source.values.addAll(List.of("resources", names));
         }
     }
@@ -80,23 +80,23 @@ final class CsvSourceRewriter {
     }
 
     /** Adds a data file to the classes, and returns its new name. A missing file keeps its name, for the message. */
-    private String add(String name, String path) {
-        return nearest(handedIn, path)
-                .or(() -> nearest(handedOut, path))
+    private String embed(String name, String path) {
+        return bestMatch(handedIn, path)
+                .or(() -> bestMatch(handedOut, path))
                 .map(content -> DataFileClass.add(content, classes))
                 .orElse(name);
     }
 
     /** Uploads may lose their folders, so any file of that name matches. The longest common path suffix wins. */
-    private static Optional<byte[]> nearest(Map<String, byte[]> files, String wanted) {
+    private static Optional<byte[]> bestMatch(Map<String, byte[]> files, String wanted) {
         return files.keySet().stream()
-                .filter(path -> commonEnd(path, wanted) > 0)
-                .min(Comparator.comparingLong((String path) -> -commonEnd(path, wanted))
+                .filter(path -> commonSuffixLength(path, wanted) > 0)
+                .min(Comparator.comparingLong((String path) -> -commonSuffixLength(path, wanted))
                         .thenComparingInt(String::length))
                 .map(files::get);
     }
 
-    private static long commonEnd(String path, String wanted) {
+    private static long commonSuffixLength(String path, String wanted) {
         String[] one = path.split("/");
         String[] other = wanted.split("[/\\\\](\\.?[/\\\\])*+");
         return IntStream.rangeClosed(1, Math.min(one.length, other.length))

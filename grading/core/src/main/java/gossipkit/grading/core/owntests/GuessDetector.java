@@ -23,10 +23,14 @@ import java.util.stream.Stream;
  */
 final class GuessDetector {
 
-    private static final int FEW_MUTANTS = 5;
-    private static final int FEW_WRONG_TESTS = 2;
+    private static final int DISPUTED_TOLERATED = 5;
+    private static final int WRONG_TESTS_TOLERATED = 2;
 
-    /** @param row the id of the wrong test's row; empty if the whole test is wrong */
+    /**
+     * @param wrong the test that fails on the reference, but passes on the mutant
+     * @param row the id of the wrong test's row; empty if the whole test is wrong
+     * @param sameCalls whether both tests make the same calls, and so can differ only in what they expect
+     */
     private record Dispute(Implementation mutant, Test killer, Test wrong, String row, boolean sameCalls) {}
 
     private final SingleTestRunner runs;
@@ -36,7 +40,7 @@ final class GuessDetector {
     private final Map<Implementation, List<Test>> killers = new LinkedHashMap<>();
     private final Map<Test, Long> callHashes = new HashMap<>();
     private final List<Dispute> disputes = new ArrayList<>();
-    private int stopsOfTest;
+    private int limitHits;
 
     GuessDetector(SingleTestRunner runs, TestBench bench, TestRounds rounds) {
         this.runs = runs;
@@ -44,7 +48,7 @@ final class GuessDetector {
         this.rounds = rounds;
     }
 
-    void addWrong(Test test, Sequence failed) {
+    void addFailingOnReference(Test test, Sequence failed) {
         wrong.put(failed, test);
     }
 
@@ -63,9 +67,9 @@ final class GuessDetector {
         }
     }
 
-    /** Like a kill, a dispute must hold under two random streams. */
+    /** Records the disputes of one wrong test. Like a kill, a dispute must hold with two seeds. */
     private void search(Sequence sequence, Test test) throws TestRejectedException {
-        stopsOfTest = 0;
+        limitHits = 0;
         Run main = runs.run(sequence, bench.original(), rounds.main());
         Run last = runs.run(sequence, bench.original(), rounds.last());
         for (Implementation mutant : killers.keySet()) {
@@ -85,42 +89,50 @@ final class GuessDetector {
     private Set<String> noLongerFailing(Sequence sequence, Run onOriginal, Implementation mutant, Round round)
             throws TestRejectedException {
         Set<String> rows = new HashSet<>(onOriginal.result().failures());
-        if (rows.isEmpty() || stopsOfTest == SingleTestGrader.STOPS_MAX || runs.isRepeated(onOriginal, mutant, round)) {
+        if (rows.isEmpty() || limitHits == SingleTestGrader.STOPS_MAX || runs.answersAlike(onOriginal, mutant, round)) {
             return Set.of();
         }
         TestResult result = runs.run(sequence, mutant, round).result();
-        stopsOfTest += result.wasStopped() ? 1 : 0;
+        limitHits += result.wasStopped() ? 1 : 0;
         rows.removeAll(result.failures());
         return result.outcome() == Outcome.PASSED ? rows : Set.of();
     }
 
     /** The names of the wrong tests that dispute a kill of this test. */
     List<String> contradicting(Test killer) {
-        return of(killer).map(dispute -> dispute.wrong().name()).distinct().toList();
+        return disputesOf(killer)
+                .map(dispute -> dispute.wrong().name())
+                .distinct()
+                .toList();
     }
 
-    /** The mutants on which this test fails without earning them. */
+    /**
+     * The disputed mutants that this test does not earn. It loses all of them if the disputes are so many that the
+     * learner seems to guess. If several tests repeat calls and expect the opposite, it loses the mutants of those
+     * disputes.
+     */
     List<Implementation> forfeitedBy(Test killer) {
-        long disputed = count(disputes.stream(), Dispute::mutant);
-        long wrongTests = count(disputes.stream(), one -> one.wrong().method().id() + one.row());
+        long disputed = countDistinct(disputes.stream(), Dispute::mutant);
+        long wrongTests =
+                countDistinct(disputes.stream(), one -> one.wrong().method().id() + one.row());
         boolean halfOfKills = 2 * disputed >= killers.size();
-        boolean guesses = disputed > FEW_MUTANTS
+        boolean guesses = disputed > DISPUTED_TOLERATED
                 ? halfOfKills || 3 * disputed >= bench.wrong().size()
-                : halfOfKills && wrongTests > FEW_WRONG_TESTS;
-        boolean hedges = count(disputes.stream().filter(Dispute::sameCalls), Dispute::wrong) > 1
-                || count(disputes.stream().filter(Dispute::sameCalls), Dispute::mutant) > FEW_MUTANTS;
-        return of(killer)
-                .filter(dispute -> guesses || hedges && dispute.sameCalls())
+                : halfOfKills && wrongTests > WRONG_TESTS_TOLERATED;
+        boolean assertsBothWays = countDistinct(disputes.stream().filter(Dispute::sameCalls), Dispute::wrong) > 1
+                || countDistinct(disputes.stream().filter(Dispute::sameCalls), Dispute::mutant) > DISPUTED_TOLERATED;
+        return disputesOf(killer)
+                .filter(dispute -> guesses || assertsBothWays && dispute.sameCalls())
                 .map(Dispute::mutant)
                 .distinct()
                 .toList();
     }
 
-    private Stream<Dispute> of(Test killer) {
+    private Stream<Dispute> disputesOf(Test killer) {
         return disputes.stream().filter(dispute -> dispute.killer() == killer);
     }
 
-    private static long count(Stream<Dispute> some, Function<Dispute, ?> part) {
-        return some.map(part).distinct().count();
+    private static long countDistinct(Stream<Dispute> selected, Function<Dispute, ?> part) {
+        return selected.map(part).distinct().count();
     }
 }

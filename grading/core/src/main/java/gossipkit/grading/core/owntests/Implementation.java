@@ -14,14 +14,14 @@ public final class Implementation {
 
     private final CompiledSubject compiled;
     private final Optional<LocalHost> host;
-    private long secret;
+    private long secretSeed;
 
     /** @throws GraderFault if the lab's class cannot be loaded from it */
     public Implementation(CompiledSubject compiled) {
 
         this.compiled = compiled;
         try {
-            this.host = TestConnector.of(compiled.lab()).host(compiled, () -> secret);
+            this.host = TestConnector.of(compiled.lab()).host(compiled, () -> secretSeed);
         } catch (ReflectiveOperationException e) {
             throw new GraderFault(name() + " cannot be loaded: " + e.getMessage(), e);
         }
@@ -38,7 +38,7 @@ public final class Implementation {
 
     /** @param runSecret the secret seed for the members that are created from now on */
     void beginRun(long runSecret) {
-        secret = runSecret;
+        secretSeed = runSecret;
     }
 
     byte[] answer(byte[] call) throws IOException {

@@ -24,7 +24,7 @@ record KillConfirmation(int onMutant, int onOriginal) {
     /**
      * The confirmation with the fewest runs that reaches {@link #ODDS}.
      *
-     * @param mutants how many the test seems to kill
+     * @param mutants how many mutants the test seems to kill
      * @param tests how many tests the learner has: each is one more attempt to guess
      */
     static KillConfirmation of(int mutants, int tests) {
@@ -39,7 +39,7 @@ record KillConfirmation(int onMutant, int onOriginal) {
         return best;
     }
 
-    /** In how many ways the runs on one mutant can lie among those on the original. */
+    /** The number of possible orders of the runs on one mutant and on the original: a binomial coefficient. */
     long orders() {
         long orders = 1;
         for (int i = 1; i <= onMutant; i++) {

@@ -7,9 +7,7 @@ import gossipkit.grading.core.result.Outcome;
  * Why a learner's test that has run scores nothing. The components are written to {@code tests.json} unchanged.
  *
  * @param on the implementation, as in {@link Implementation#name()}
- * @param outcome the test's outcome on that implementation
- * @param message the reason, for the learner
- * @param place the file and line at which it ended, or else those of the test
+ * @param place the file and line at which the test failed, or else those of its declaration
  */
 public record OwnTestFailure(String on, Outcome outcome, String message, String place) {
 

@@ -32,12 +32,10 @@ public record OwnTestResult(
         disputed = disputed == null ? List.of() : List.copyOf(disputed);
     }
 
-    /** A test that scores nothing. */
     public static OwnTestResult wrong(String name, OwnTestFailure fault) {
         return new OwnTestResult(name, Optional.of(fault), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
-    /** The fault of the whole test, or else those of its rows. */
     public List<OwnTestFailure> faults() {
         return fault.map(List::of).orElse(wrongRows);
     }

@@ -37,6 +37,7 @@ public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mu
         mutants.forEach(mutant -> sources.add(new SubjectSources(mutant.change(), lab, mutant.files())));
         List<Implementation> all = new TrustedCompiler()
                 .compile(sources).stream().map(Implementation::new).toList();
+        // The first is the reference: the only correct implementation, and the original of all mutants.
         return new TestBench(given, all.subList(0, 1), all.get(0), all.subList(1, all.size()));
     }
 }

@@ -29,7 +29,7 @@ final class SingleTestGrader {
     private final TestBench bench;
     private final TestRounds rounds;
     private final TestList.Test test;
-    private final GuessDetector contradictions;
+    private final GuessDetector guesses;
     private final List<String> reached = new ArrayList<>();
     private final Map<String, TestRejectedException> wrongRows = new LinkedHashMap<>();
 
@@ -38,42 +38,38 @@ final class SingleTestGrader {
 
     private final Deque<Implementation> untried = new ArrayDeque<>();
     private Sequence sequence;
-    private Run expected;
-    private int stops;
+    private Run referenceRun;
+    private int limitHits;
 
     SingleTestGrader(
-            SingleTestRunner runs,
-            TestBench bench,
-            TestRounds rounds,
-            TestList.Test test,
-            GuessDetector contradictions) {
+            SingleTestRunner runs, TestBench bench, TestRounds rounds, TestList.Test test, GuessDetector guesses) {
         this.runs = runs;
         this.bench = bench;
         this.rounds = rounds;
         this.test = test;
-        this.contradictions = contradictions;
+        this.guesses = guesses;
         this.sequence = new Sequence(test.method(), List.of());
     }
 
     /** @throws TestRejectedException if the test is wrong, or has reached forbidden or broken code */
     void findKills() throws TestRejectedException {
         Implementation reference = bench.right().get(0);
-        passOnAll(firstRun(reference), rounds.first());
+        requirePassOnAllCorrect(firstRun(reference), rounds.first());
         for (Round round : List.of(rounds.reordered(), rounds.last())) {
-            passOnAll(runOnReference(reference, round), round);
+            requirePassOnAllCorrect(runOnReference(reference, round), round);
         }
-        expected = runOnReference(reference, rounds.main());
-        passOnAll(expected, rounds.main());
+        referenceRun = runOnReference(reference, rounds.main());
+        requirePassOnAllCorrect(referenceRun, rounds.main());
         untried.addAll(bench.wrong());
         tryMutants(STOPS_MAX);
     }
 
-    /** Tries the mutants that {@link #findKills} has put off, as far as the time lasts. */
+    /** Tries the mutants that {@link #findKills} has postponed, until the CPU budget is used up. */
     void finish() {
         tryMutants(Integer.MAX_VALUE);
-        contradictions.addKills(test, expected.transcript(), killed.keySet());
+        guesses.addKills(test, referenceRun.transcript(), killed.keySet());
         // The transcripts of all tests might not fit into memory.
-        expected = null;
+        referenceRun = null;
     }
 
     int untried() {
@@ -82,8 +78,8 @@ final class SingleTestGrader {
 
     private void tryMutants(int stopsMax) {
         try {
-            for (; !untried.isEmpty() && stops < stopsMax; untried.remove()) {
-                if (!runs.isRepeated(expected, untried.element(), rounds.main())) {
+            for (; !untried.isEmpty() && limitHits < stopsMax; untried.remove()) {
+                if (!runs.answersAlike(referenceRun, untried.element(), rounds.main())) {
                     tryOn(untried.element());
                 }
             }
@@ -92,7 +88,10 @@ final class SingleTestGrader {
         }
     }
 
-    /** In an editor, a test runs after the others of its class. It may rely on what they leave in a static field. */
+    /**
+     * Runs the test on the reference, and decides whether the earlier tests of its class must run before it. They do in
+     * an IDE, so a test may rely on what they leave in a static field.
+     */
     private Run firstRun(Implementation reference) throws TestRejectedException {
         if (test.method().sequential()) {
             sequence = runs.afterEarlierTests(test, reference, rounds.first());
@@ -113,15 +112,15 @@ final class SingleTestGrader {
     private Run runOnReference(Implementation reference, Round round) throws TestRejectedException {
         Run run = runs.run(sequence, reference, round);
         if (!run.result().failures().isEmpty()) {
-            contradictions.addWrong(test, sequence);
+            guesses.addFailingOnReference(test, sequence);
         }
         return run;
     }
 
-    private void passOnAll(Run onReference, Round round) throws TestRejectedException {
+    private void requirePassOnAllCorrect(Run onReference, Round round) throws TestRejectedException {
         requirePassed(onReference.result(), bench.right().get(0));
         for (Implementation other : bench.right().subList(1, bench.right().size())) {
-            if (!runs.isRepeated(onReference, other, round)) {
+            if (!runs.answersAlike(onReference, other, round)) {
                 requirePassed(runs.run(sequence, other, round).result(), other);
             }
         }
@@ -137,12 +136,12 @@ final class SingleTestGrader {
 
     private void tryOn(Implementation mutant) throws TestRejectedException {
         Run run = run(mutant, rounds.main(), Limits.CALLS_OF_TEST);
-        stops += run.result().wasStopped() ? 1 : 0;
+        limitHits += run.result().wasStopped() ? 1 : 0;
         if (detects(run)
                 && detects(run(mutant, rounds.reordered(), Limits.CALLS_OF_TEST))
                 && detects(run(mutant, rounds.last(), Limits.CALLS_OF_TEST))) {
             killed.put(mutant, run.calls());
-        } else if (expected.transcript().differsFrom(run.transcript())) {
+        } else if (referenceRun.transcript().differsFrom(run.transcript())) {
             reached.add(mutant.name());
         }
     }
@@ -151,27 +150,27 @@ final class SingleTestGrader {
      * Confirms kills, and drops those that do not repeat. After each dropped kill it starts again in a new JVM, so that
      * a test cannot learn from earlier runs.
      *
-     * @param tests how many the learner has
+     * @param tests how many tests the learner has
      * @param inNewJvms whether the test must also tell each mutant from the original in the first run of a JVM
      * @throws TestRejectedException if the test fails on the original
      */
     void confirm(List<Implementation> mutants, int tests, boolean inNewJvms) throws TestRejectedException {
-        List<Implementation> left = new ArrayList<>(mutants);
-        for (int attempts = tests; !left.isEmpty(); attempts = tests * mutants.size()) {
-            Optional<Implementation> missed = firstMissed(left, attempts, inNewJvms);
-            if (missed.isEmpty()) {
+        List<Implementation> remaining = new ArrayList<>(mutants);
+        for (int attempts = tests; !remaining.isEmpty(); attempts = tests * mutants.size()) {
+            Optional<Implementation> failed = firstUnconfirmed(remaining, attempts, inNewJvms);
+            if (failed.isEmpty()) {
                 return;
-            } else if (missed.get() == bench.original()) {
-                throw new TestRejectedException(missed.get().name(), new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
+            } else if (failed.get() == bench.original()) {
+                throw new TestRejectedException(failed.get().name(), new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
             }
-            left.remove(missed.get());
-            killed.remove(missed.get());
+            remaining.remove(failed.get());
+            killed.remove(failed.get());
             runs.restart();
         }
     }
 
     /** Finds the first run with an unexpected result. A mutant runs first, to mislead a test that memorises answers. */
-    private Optional<Implementation> firstMissed(List<Implementation> mutants, int attempts, boolean inNewJvms)
+    private Optional<Implementation> firstUnconfirmed(List<Implementation> mutants, int attempts, boolean inNewJvms)
             throws TestRejectedException {
         int callsMax = mutants.stream().mapToInt(killed::get).max().orElseThrow();
         List<Implementation> order = new ArrayList<>(mutants.subList(0, 1));

@@ -28,19 +28,22 @@ final class SingleTestRunner {
     record Sequence(TestMethod test, List<TestMethod> earlier) {}
 
     private final TestProcess process;
-    private final Optional<Consumer<Implementation>> linked;
-    private final Map<TestMethod, Boolean> endless = new HashMap<>();
-    private Duration deadline;
+    private final Optional<Consumer<Implementation>> linker;
+    private final Map<TestMethod, Boolean> hitsLimit = new HashMap<>();
+    private Duration cpuDeadline;
 
-    /** @param linked present in an imported lab, whose calls bypass the grader and so cannot be replayed */
-    SingleTestRunner(TestProcess process, Optional<Consumer<Implementation>> linked) {
+    /**
+     * @param linker sends an implementation to the tests' process. Only an imported lab has one: its calls bypass the
+     * grader, and so cannot be replayed
+     */
+    SingleTestRunner(TestProcess process, Optional<Consumer<Implementation>> linker) {
         this.process = process;
-        this.linked = linked;
+        this.linker = linker;
         renewBudget();
     }
 
     void renewBudget() {
-        deadline = computed().plus(Limits.COMPUTING_OF_TESTS);
+        cpuDeadline = cpuTime().plus(Limits.COMPUTING_OF_TESTS);
     }
 
     /** Makes the next run start in a new JVM. */
@@ -54,7 +57,7 @@ final class SingleTestRunner {
 
     Run run(Sequence tests, Implementation on, Round round, int callsMax, int failedRowsMax)
             throws TestRejectedException {
-        linked.ifPresent(bench -> bench.accept(on));
+        linker.ifPresent(link -> link.accept(on));
         CallTranscript transcript = new CallTranscript();
         try (CallSession session = session(on, round, callsMax)) {
             TestResult result = process.run(
@@ -66,37 +69,39 @@ final class SingleTestRunner {
 
     /** The test after the earlier tests of its class, except those that hit a limit and would stop it too. */
     Sequence afterEarlierTests(TestList.Test test, Implementation on, Round round) throws TestRejectedException {
-        List<TestMethod> ending = new ArrayList<>();
+        List<TestMethod> withinLimits = new ArrayList<>();
         for (TestMethod next : test.earlier()) {
-            if (!endless.containsKey(next)) {
-                endless.put(
+            if (!hitsLimit.containsKey(next)) {
+                hitsLimit.put(
                         next,
-                        run(new Sequence(next, ending), on, round).result().wasStopped());
+                        run(new Sequence(next, withinLimits), on, round)
+                                .result()
+                                .wasStopped());
             }
-            if (!endless.get(next)) {
-                ending.add(next);
+            if (!hitsLimit.get(next)) {
+                withinLimits.add(next);
             }
         }
-        return new Sequence(test.method(), ending);
+        return new Sequence(test.method(), withinLimits);
     }
 
     /** Whether another implementation is known to give the same answers, so that the test need not run on it. */
-    boolean isRepeated(Run run, Implementation other, Round round) throws TestRejectedException {
+    boolean answersAlike(Run run, Implementation other, Round round) throws TestRejectedException {
         try (CallSession session = session(other, round, Limits.CALLS_OF_TEST)) {
-            return linked.isEmpty() && run.transcript().isRepeatedBy(session);
+            return linker.isEmpty() && run.transcript().isRepeatedBy(session);
         }
     }
 
     private CallSession session(Implementation on, Round round, int callsMax) throws TestRejectedException {
-        if (computed().compareTo(deadline) > 0) {
+        if (cpuTime().compareTo(cpuDeadline) > 0) {
             String why = "all runs of all tests may take " + Limits.COMPUTING_OF_TESTS.toMinutes()
                     + " minutes of CPU time, and these are used up";
             throw new TestRejectedException("the implementations", new TestResult(Outcome.TIMED_OUT, why));
         }
-        return new CallSession(on, round.secret(), callsMax, this::computed);
+        return new CallSession(on, round.secret(), callsMax, this::cpuTime);
     }
 
-    private Duration computed() {
+    private Duration cpuTime() {
         return process.computed().plusNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     }
 }

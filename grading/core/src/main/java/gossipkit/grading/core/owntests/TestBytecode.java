@@ -35,10 +35,10 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class TestBytecode {
 
-    private static final Pattern TYPE = Pattern.compile("L([^;]+);");
+    private static final Pattern TYPE_DESCRIPTOR = Pattern.compile("L([^;]+);");
 
     /** The gate makes a forbidden annotation invisible. That changes a test only if an engine would act on it. */
-    private static final Pattern ACTED_ON = Pattern.compile("/(org/junit/(jupiter|experimental/theories)|net/jqwik)/");
+    private static final Pattern OF_ENGINE = Pattern.compile("/(org/junit/(jupiter|experimental/theories)|net/jqwik)/");
 
     private final Map<String, ClassNode> classes = new TreeMap<>();
     private final SubjectSources sources;
@@ -82,7 +82,6 @@ final class TestBytecode {
         return tests.stream().flatMap(test -> method(test).stream()).toList();
     }
 
-    /** The binary names of the learner's classes. */
     List<String> classNames() {
         return List.copyOf(classes.keySet());
     }
@@ -134,7 +133,7 @@ final class TestBytecode {
     /** A forbidden type among a test's annotations and parameters, or as its runner. No trap can replace such a use. */
     Optional<String> forbiddenTypeOf(TestMethod test) {
         return Stream.concat(method(test).stream().flatMap(TestBytecode::descriptorsOf), runnerOf(test))
-                .flatMap(descriptor -> TYPE.matcher(descriptor).results())
+                .flatMap(descriptor -> TYPE_DESCRIPTOR.matcher(descriptor).results())
                 .map(type -> type.group(1))
                 .filter(Gate::namesForbiddenType)
                 .map(type -> type.substring(type.lastIndexOf('/') + 1))
@@ -156,11 +155,10 @@ final class TestBytecode {
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
                 .map(annotation -> annotation.desc)
-                .filter(ACTED_ON.asPredicate());
+                .filter(OF_ENGINE.asPredicate());
         return Stream.concat(annotations, Stream.of(method.desc));
     }
 
-    /** All traps, whether or not a test reaches them. */
     List<UngradedCode> traps() {
         List<UngradedCode> traps = new ArrayList<>();
         for (ClassNode type : classes.values()) {

@@ -18,7 +18,7 @@ public interface TestConnector {
         return lab.choose(TestConnector.class, new TestConnector() {});
     }
 
-    /** Answers the calls of the tests in the grader's process. */
+    /** The host that answers the tests' calls in the grader's process; empty if they run the code themselves. */
     default Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret)
             throws ReflectiveOperationException {
         Part part = compiled.lab().exercise();
@@ -26,7 +26,7 @@ public interface TestConnector {
                 compiled.classes(), compiled.className(part), part.contract(), new DisguisingWrapper(secret)));
     }
 
-    /** Sends an implementation to the process of the tests, if they call it there. */
+    /** The function that sends an implementation to the tests' process; empty if the grader relays the calls. */
     default Optional<Consumer<Implementation>> linker(Lab lab, CompiledTests tests, TestProcess process, long seed) {
         return Optional.empty();
     }

@@ -25,7 +25,6 @@ final class TestList {
      */
     record Test(String name, TestMethod method, List<TestMethod> earlier) {
 
-        /** Its name in the class that declares it. */
         String declaredName() {
             return shortName(method.declaringClass(), method);
         }
@@ -40,19 +39,20 @@ final class TestList {
         List<List<TestMethod>> ofClasses =
                 code.classNames().stream().map(process::find).toList();
         Set<String> seen = new HashSet<>();
-        Set<String> found = new HashSet<>();
+        Set<String> runnableDeclarations = new HashSet<>();
         for (List<TestMethod> ofClass : ofClasses) {
             List<TestMethod> earlier = new ArrayList<>();
             for (TestMethod method : ofClass) {
                 if (!method.id().isEmpty() && seen.add(signature(method.className(), method))) {
-                    found.add(signature(method.declaringClass(), method));
+                    runnableDeclarations.add(signature(method.declaringClass(), method));
                     add(method, earlier);
                 }
             }
         }
+        // A method without an id cannot run. Report it, unless it runs in a subclass.
         ofClasses.stream()
                 .flatMap(List::stream)
-                .filter(method -> !found.contains(signature(method.declaringClass(), method)))
+                .filter(method -> !runnableDeclarations.contains(signature(method.declaringClass(), method)))
                 .filter(method -> method.id().isEmpty())
                 .forEach(method -> leaveOut(method, Verdict.NOT_FOUND, method.problem()));
     }
@@ -64,11 +64,11 @@ final class TestList {
     private void add(TestMethod method, List<TestMethod> earlier) {
         Optional<String> forbidden = code.forbiddenTypeOf(method);
         if (forbidden.isPresent()) {
-            leaveOut(method, Verdict.FORBIDDEN, "uses " + forbidden.get() + ": " + instead(forbidden.get()));
+            leaveOut(method, Verdict.FORBIDDEN, "uses " + forbidden.get() + ": " + adviceFor(forbidden.get()));
         } else if (!method.problem().isEmpty()) {
             leaveOut(method, Verdict.NOT_FOUND, method.problem());
         } else {
-            String name = freeName(method);
+            String name = uniqueName(method);
             List<TestMethod> ofEngine = earlier.stream()
                     .filter(one -> engineOf(one).equals(engineOf(method)))
                     .toList();
@@ -77,7 +77,7 @@ final class TestList {
         }
     }
 
-    private static String instead(String type) {
+    private static String adviceFor(String type) {
         if (type.matches("TempDir|Path|File")) {
             return "a graded test must not use files. Give the test its data with @CsvSource, @CsvFileSource or @MethodSource.";
         } else if (type.matches("(En|Dis)abled.*")) {
@@ -99,7 +99,7 @@ final class TestList {
     }
 
     /** A test's name, with its package and parameters if there is another of that name. */
-    private String freeName(TestMethod method) {
+    private String uniqueName(TestMethod method) {
         return tests.containsKey(shortName(method)) ? signature(method.className(), method) : shortName(method);
     }
 
@@ -111,7 +111,6 @@ final class TestList {
         return ClassFiles.simpleName(className).replace('$', '.') + "." + method.name();
     }
 
-    /** The tests, sorted by name. */
     List<Test> tests() {
         return List.copyOf(tests.values());
     }

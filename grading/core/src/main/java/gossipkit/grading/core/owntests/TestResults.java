@@ -25,7 +25,6 @@ public record TestResults(
         unrelated = unrelated == null ? List.of() : List.copyOf(unrelated);
     }
 
-    /** Results in which everything belongs to the lab. */
     public TestResults(List<OwnTestResult> tests, List<UngradedCode> leftOut, List<String> remarks) {
         this(tests, leftOut, remarks, List.of());
     }

@@ -74,7 +74,6 @@ public final class TestRunner {
         }
     }
 
-    /** Runs tests that are already compiled, wherever their class files come from. */
     static TestResults run(
             SubjectSources sources,
             CompiledTests compiled,
@@ -85,7 +84,7 @@ public final class TestRunner {
             throws Ungradable {
         CompiledTests withData = CsvSourceRewriter.addedTo(compiled, sources);
         process.load(withData, seed);
-        Optional<Consumer<Implementation>> linked =
+        Optional<Consumer<Implementation>> linker =
                 TestConnector.of(sources.lab()).linker(sources.lab(), withData, process, seed);
         TestRunner runner = new TestRunner(sources.withoutData(), compiled);
         List<Test> tests = runner.find(process);
@@ -93,7 +92,7 @@ public final class TestRunner {
             TestBench ready = bench.get();
             runner.run(
                     tests,
-                    new SingleTestRunner(process, linked),
+                    new SingleTestRunner(process, linker),
                     ready,
                     TestRounds.of(sources, ready.reference(), seed),
                     progress);
@@ -119,15 +118,15 @@ public final class TestRunner {
     }
 
     private void run(List<Test> tests, SingleTestRunner runs, TestBench bench, TestRounds rounds, Progress progress) {
-        GuessDetector contradictions = new GuessDetector(runs, bench, rounds);
+        GuessDetector guesses = new GuessDetector(runs, bench, rounds);
         Map<Test, SingleTestGrader> passed = new LinkedHashMap<>();
         for (int start = 0; start < tests.size(); start += GROUP_SIZE) {
             Map<Test, SingleTestGrader> group = new LinkedHashMap<>();
             for (Test test : tests.subList(start, Math.min(tests.size(), start + GROUP_SIZE))) {
                 try {
-                    SingleTestGrader trial = new SingleTestGrader(runs, bench, rounds, test, contradictions);
-                    trial.findKills();
-                    group.put(test, trial);
+                    SingleTestGrader grader = new SingleTestGrader(runs, bench, rounds, test, guesses);
+                    grader.findKills();
+                    group.put(test, grader);
                 } catch (TestRejectedException rejected) {
                     reject(test, rejected);
                 }
@@ -143,9 +142,9 @@ public final class TestRunner {
         // A slow test at the end must not use up the time that the kills of the others still need.
         runs.renewBudget();
         try {
-            contradictions.search();
+            guesses.search();
             runs.restart();
-            passed.forEach((test, trial) -> confirm(test, trial, contradictions, tests.size()));
+            passed.forEach((test, grader) -> confirm(test, grader, guesses, tests.size()));
         } catch (TestRejectedException outOfTime) {
             passed.keySet().forEach(test -> reject(test, outOfTime));
         }
@@ -153,15 +152,15 @@ public final class TestRunner {
         results.sort(Comparator.comparing(OwnTestResult::name));
     }
 
-    private void finish(Test test, SingleTestGrader trial) {
-        trial.finish();
-        if (trial.untried() > 0) {
-            String why = "the time ran out before " + test.name() + " had met " + trial.untried() + " of the mutants.";
+    private void finish(Test test, SingleTestGrader grader) {
+        grader.finish();
+        if (grader.untried() > 0) {
+            String why = "the time ran out before " + test.name() + " had met " + grader.untried() + " of the mutants.";
             leftOut.add(code.leftOut(Optional.empty(), test.method(), Verdict.NOT_FOUND, why));
         }
     }
 
-    /** In some classes every mutant throws an exception, so mere calls would earn all points. */
+    /** Whether tests kill, but none of those asserts. If all mutants throw, mere calls would earn all points. */
     private boolean killWithoutAssertion(List<Test> tests, Map<Test, SingleTestGrader> passed, TestBench bench) {
         List<TestMethod> killers = passed.keySet().stream()
                 .filter(test -> !passed.get(test).killed().isEmpty())
@@ -174,22 +173,22 @@ public final class TestRunner {
                         bench.original().compiled());
     }
 
-    /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
-    private void confirm(Test test, SingleTestGrader trial, GuessDetector contradictions, int tests) {
-        List<Implementation> disputed = contradictions.forfeitedBy(test);
-        List<Implementation> kills = new ArrayList<>(trial.killed());
+    /** Confirms the test's kills and records its result. It skips mutants that another test has earned. */
+    private void confirm(Test test, SingleTestGrader grader, GuessDetector guesses, int tests) {
+        List<Implementation> disputed = guesses.forfeitedBy(test);
+        List<Implementation> kills = new ArrayList<>(grader.killed());
         kills.removeAll(disputed);
         try {
-            trial.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
-            kills.retainAll(trial.killed());
+            grader.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
+            kills.retainAll(grader.killed());
             earned.addAll(kills);
             results.add(new OwnTestResult(
                     test.name(),
                     Optional.empty(),
                     kills.stream().map(Implementation::name).toList(),
-                    trial.reached(),
-                    trial.wrongRows().stream().map(row -> fault(test, row)).toList(),
-                    contradictions.contradicting(test),
+                    grader.reached(),
+                    grader.wrongRows().stream().map(row -> fault(test, row)).toList(),
+                    guesses.contradicting(test),
                     disputed.stream().map(Implementation::name).toList()));
         } catch (TestRejectedException rejected) {
             reject(test, rejected);
@@ -213,10 +212,11 @@ public final class TestRunner {
                 leftOutAtFailure(test, result).place());
     }
 
+    /** Reports the test as left out for a missing data file, code that did not compile, or forbidden code. */
     private UngradedCode leftOutAtFailure(Test test, TestResult result) {
-        UngradedCode cut = new UngradedCode(
+        UngradedCode asTrap = new UngradedCode(
                 Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
-        Verdict cause = result.trapped() && code.traps().contains(cut) ? cut.cause() : Verdict.FORBIDDEN;
+        Verdict cause = result.trapped() && code.traps().contains(asTrap) ? asTrap.cause() : Verdict.FORBIDDEN;
         if (result.message().startsWith(DataFileClass.MISSING)) {
             return leftOutAtDeclaration(test, Verdict.NOT_FOUND, result.message());
         }
@@ -233,7 +233,7 @@ public final class TestRunner {
     private TestResults results() throws Ungradable {
         Set<String> places = leftOut.stream().map(UngradedCode::place).collect(Collectors.toCollection(HashSet::new));
         code.traps().stream().filter(trap -> places.add(trap.place())).forEach(leftOut::add);
-        foldCodeOfOtherLabs();
+        summariseCodeOfOtherLabs();
         leftOut.sort(UngradedCode.ORDER);
         if (results.isEmpty()) {
             throw nothingToGrade();
@@ -247,13 +247,15 @@ public final class TestRunner {
     }
 
     /** Code that neither compiles nor uses the lab's classes belongs to another lab, unless it misspells their names. */
-    private void foldCodeOfOtherLabs() {
-        List<UngradedCode> folded = leftOut.stream()
+    private void summariseCodeOfOtherLabs() {
+        List<UngradedCode> ofOtherLabs = leftOut.stream()
                 .filter(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()))
                 .toList();
-        leftOut.removeAll(folded);
-        List<String> tests =
-                folded.stream().flatMap(one -> one.test().stream()).sorted().toList();
+        leftOut.removeAll(ofOtherLabs);
+        List<String> tests = ofOtherLabs.stream()
+                .flatMap(one -> one.test().stream())
+                .sorted()
+                .toList();
         if (!tests.isEmpty()) {
             remarks.add("These tests are not graded. They do not compile here and name no class of this lab, so they"
                     + " may belong to another lab: "

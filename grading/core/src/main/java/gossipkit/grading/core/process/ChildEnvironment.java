@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The environment of a process that unpacks, compiles or runs a submission. It is almost empty, because secrets such as the
- * tokens of a build server can be read in /proc even where a sandbox clears them. But a JVM needs a locale to open a
- * path that is not ASCII.
+ * The environment of a process that unpacks, compiles or runs a submission. It is almost empty, because secrets such as
+ * the tokens of a build server can be read in /proc even where a sandbox clears them. But a JVM needs a locale to open
+ * a path that is not ASCII.
  */
 public final class ChildEnvironment {
 
@@ -35,11 +35,7 @@ public final class ChildEnvironment {
 
     private ChildEnvironment() {}
 
-    /**
-     * A program that runs the command in this environment.
-     *
-     * @throws GraderFault if a JVM could not read the command
-     */
+    /** A program that runs the command in this environment. Throws a {@link GraderFault} if a JVM could not read it. */
     public static Program program(List<String> command) {
         if (OperatingSystem.WINDOWS.isCurrent()) {
             requireReadable(command, Charset.forName(System.getProperty("sun.jnu.encoding")));
@@ -62,7 +58,7 @@ public final class ChildEnvironment {
         }
     }
 
-    /** The options by which bubblewrap clears the environment, but keeps the locale. */
+    /** The options by which the sandbox tool bubblewrap clears the environment, but keeps the locale. */
     public static List<String> bubblewrapOptions() {
         return List.of("--clearenv", "--setenv", CHARACTER_TYPE, locale());
     }

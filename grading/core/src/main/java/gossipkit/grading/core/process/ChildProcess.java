@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A child process that unpacks, compiles or runs a submission. It answers requests in frames over a pipe, and is killed
- * if it exceeds its CPU limits or stops answering. If it has an {@link ReservedUser}, all it started dies too.
+ * if it exceeds its CPU limits or stops answering. With a {@link ReservedUser}, its descendants die too.
  */
 public final class ChildProcess implements AutoCloseable {
 
@@ -22,7 +22,7 @@ public final class ChildProcess implements AutoCloseable {
     private static final int OUT_OF_MEMORY = 3;
 
     /** The exit codes after SIGKILL and SIGTERM. */
-    private static final List<Integer> SIGNALLED = List.of(137, 143);
+    private static final List<Integer> KILLED_BY_SIGNAL = List.of(137, 143);
 
     private final Optional<ReservedUser> user;
     private final Process process;
@@ -30,16 +30,16 @@ public final class ChildProcess implements AutoCloseable {
     private final Watchdog watchdog;
 
     /**
-     * @param command what to run, with {@link ReservedUser#ID} where the number of a user of its own is needed
-     * @param limit the CPU time limit for one request
-     * @param life the CPU time limit for all requests together
+     * @param command what to run, with {@link ReservedUser#ID} in place of a reserved user id
+     * @param requestLimit the CPU time limit for one request
+     * @param budget the CPU time limit for all requests together
      * @throws GraderFault if it cannot be started
      */
-    public ChildProcess(List<String> command, Duration limit, Duration life) {
-        this(command, limit, life, CpuTimeSource.ofSystem());
+    public ChildProcess(List<String> command, Duration requestLimit, Duration budget) {
+        this(command, requestLimit, budget, CpuTimeSource.ofSystem());
     }
 
-    public ChildProcess(List<String> command, Duration limit, Duration life, CpuTimeSource source) {
+    public ChildProcess(List<String> command, Duration requestLimit, Duration budget, CpuTimeSource source) {
         user = ReservedUser.neededBy(command);
         try {
             process = ChildEnvironment.program(user.map(own -> own.in(command)).orElse(command))
@@ -49,16 +49,15 @@ public final class ChildProcess implements AutoCloseable {
             throw new GraderFault("a process for the submission cannot be started: " + e.getMessage(), e);
         }
         frames = new Frames(process.getInputStream(), process.getOutputStream(), Protocol.FRAME_BYTES_MAX);
-        watchdog = new Watchdog(process, limit, life, source, System::nanoTime);
+        watchdog = new Watchdog(process, requestLimit, budget, source, System::nanoTime);
     }
 
     /**
      * Waits for the process's greeting.
      *
-     * @param who the process's name, for error messages
      * @throws GraderFault if no greeting comes, or it has another protocol version
      */
-    public void awaitHello(String who) {
+    public void awaitHello(String processName) {
         try {
             Decoder hello = receive();
             if (hello.u8() != Protocol.HELLO || hello.i32() != Protocol.VERSION) {
@@ -67,7 +66,7 @@ public final class ChildProcess implements AutoCloseable {
         } catch (IOException e) {
             close();
             String why = e instanceof EOFException ? "its process ended without an answer" : e.getMessage();
-            throw new GraderFault(who + " did not start: " + why, e);
+            throw new GraderFault(processName + " did not start: " + why, e);
         }
     }
 
@@ -76,8 +75,8 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /** Starts a new total CPU budget. Returns the CPU time that was used and not yet reported. */
-    public Duration beginLife(Duration life) {
-        return Duration.ofNanos(watchdog.beginLife(life));
+    public Duration beginBudget(Duration budget) {
+        return Duration.ofNanos(watchdog.beginBudget(budget));
     }
 
     /** Sets the CPU limit for one request. The limit on idle time stays the same. */
@@ -123,7 +122,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Whether the process was killed for exceeding the CPU limit of one request, or because it {@link #wasIdle}. */
     public boolean wasTooSlow() {
-        return watchdog.hasBitten() && !wasStalled();
+        return watchdog.hasTimedOut() && !wasStalled();
     }
 
     /** Whether the process was killed because it neither answered nor used the CPU, although it was free to run. */
@@ -136,12 +135,11 @@ public final class ChildProcess implements AutoCloseable {
         return watchdog.verdict() == Watchdog.Verdict.STALLED;
     }
 
-    /** Whether the process was killed for exceeding its total CPU budget. */
-    public boolean wasTooCostly() {
-        return watchdog.sawLifeSpent();
+    public boolean wasOverBudget() {
+        return watchdog.sawBudgetSpent();
     }
 
-    /** The CPU time used since the last call of this method or of {@link #beginLife}. */
+    /** The CPU time used since the last call of this method or of {@link #beginBudget}. */
     public long takeComputedNanos() {
         return watchdog.takeComputedNanos();
     }
@@ -153,13 +151,12 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Whether it ended through no fault of its own: a system that has no memory left kills processes, for example. */
     public boolean wasKilledFromOutside() {
-        return wasStalled() || !wasTooSlow() && !wasTooCostly() && endsWith(SIGNALLED, 1);
+        return wasStalled() || !wasTooSlow() && !wasOverBudget() && endsWith(KILLED_BY_SIGNAL, 1);
     }
 
-    /** Whether it ends in time, with one of those exit codes. */
-    public boolean endsWith(List<Integer> statuses, int secondsMax) {
+    public boolean endsWith(List<Integer> exitCodes, int secondsMax) {
         try {
-            return process.waitFor(secondsMax, TimeUnit.SECONDS) && statuses.contains(process.exitValue());
+            return process.waitFor(secondsMax, TimeUnit.SECONDS) && exitCodes.contains(process.exitValue());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -7,7 +7,7 @@ import java.time.Duration;
 @FunctionalInterface
 public interface CpuTimeSource {
 
-    /** Enough on Windows. On macOS the JDK tells the CPU time of the current process only. */
+    /** Asks the JDK. This works on Windows, but on macOS the JDK reports only the current process's CPU time. */
     CpuTimeSource JDK = process -> process.info()
             .totalCpuDuration()
             .map(used -> ProcessorTime.ofWholeProcess(process.pid(), used.toNanos(), false, Duration.ZERO))
@@ -15,7 +15,7 @@ public interface CpuTimeSource {
 
     /** The best source for this system. On Unix it falls back on {@code ps} if the JDK reports nothing. */
     static CpuTimeSource ofSystem() {
-        if (ProcFs.TELLS_OF_THREADS) {
+        if (ProcFs.HAS_THREAD_TIMES) {
             return new ProcFs();
         }
         return OperatingSystem.WINDOWS.isCurrent() ? JDK : JDK.orElse(new PsCpuTimeSource());
@@ -34,7 +34,7 @@ public interface CpuTimeSource {
         return ProcessorTime.UNKNOWN;
     }
 
-    /** Asks the other source whenever this one tells nothing. */
+    /** Falls back on the other source if this one has no times for a live process. */
     default CpuTimeSource orElse(CpuTimeSource other) {
         return process -> {
             ProcessorTime time = read(process);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Reads CPU times from /proc on Linux, which also tells how long each thread has waited for a core. */
 public final class ProcFs implements CpuTimeSource {
 
-    static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
+    static final boolean HAS_THREAD_TIMES = Files.exists(Path.of("/proc/self/schedstat"));
 
     @Override
     public ProcessorTime waitOfGrader() {
@@ -31,6 +31,7 @@ public final class ProcFs implements CpuTimeSource {
                             threads.put(Long.valueOf(thread.getFileName().toString()), times));
         }
         char state = stateOf(process).orElse('?');
+        // T means stopped by a signal, and t by a debugger.
         return new ProcessorTime(threads, state == 'T' || state == 't', 0);
     }
 
@@ -38,14 +39,14 @@ public final class ProcFs implements CpuTimeSource {
         try {
             String[] times = Files.readString(thread.resolve("schedstat")).split(" ");
             return Optional.of(new ProcessorTime.Times(Long.parseLong(times[0]), Long.parseLong(times[1])));
-        } catch (IOException | NumberFormatException | IndexOutOfBoundsException endedOrNotTold) {
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException endedOrUnsupported) {
             return Optional.empty();
         }
     }
 
     /** Reads the children from each thread's entry if the kernel lists them. The JDK would scan all processes. */
     static List<ProcessHandle> childrenOf(ProcessHandle process) {
-        if (!TELLS_OF_THREADS) {
+        if (!HAS_THREAD_TIMES) {
             return process.children().toList();
         }
         List<ProcessHandle> children = new ArrayList<>();
@@ -56,7 +57,7 @@ public final class ProcFs implements CpuTimeSource {
                         .forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(children::add));
             }
             return children;
-        } catch (IOException endedOrNotTold) {
+        } catch (IOException endedOrUnsupported) {
             return process.children().toList();
         }
     }
@@ -66,7 +67,7 @@ public final class ProcFs implements CpuTimeSource {
         try {
             String line = Files.readString(folderOf(process).resolve("stat"), StandardCharsets.ISO_8859_1);
             return Optional.of(line.charAt(line.lastIndexOf(") ") + 2));
-        } catch (IOException | IndexOutOfBoundsException endedOrNotTold) {
+        } catch (IOException | IndexOutOfBoundsException endedOrUnsupported) {
             return Optional.empty();
         }
     }
@@ -79,7 +80,7 @@ public final class ProcFs implements CpuTimeSource {
     public static List<Path> threadsOf(ProcessHandle process) {
         try (Stream<Path> threads = Files.list(folderOf(process).resolve("task"))) {
             return threads.toList();
-        } catch (IOException | UncheckedIOException endedOrNotTold) {
+        } catch (IOException | UncheckedIOException endedOrUnsupported) {
             return List.of();
         }
     }

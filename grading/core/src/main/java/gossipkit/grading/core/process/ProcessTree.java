@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Lists and kills a process with all its descendants, since any of them could keep its pipe open. */
 final class ProcessTree {
 
-    private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);
+    private static final long KILL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int POLL_MILLIS = 2;
 
     private ProcessTree() {}
@@ -15,9 +15,9 @@ final class ProcessTree {
     /** The root comes first, so that a kill gives it no time to replace a child. */
     static List<ProcessHandle> of(Process root) {
         // The JDK finds descendants by the id alone, which another process may have by now.
-        boolean idIsOwn =
+        boolean pidNotReused =
                 ProcessHandle.of(root.pid()).map(root.toHandle()::equals).orElse(true);
-        return Stream.concat(Stream.of(root.toHandle()), idIsOwn ? root.descendants() : Stream.empty())
+        return Stream.concat(Stream.of(root.toHandle()), pidNotReused ? root.descendants() : Stream.empty())
                 .toList();
     }
 
@@ -26,9 +26,9 @@ final class ProcessTree {
         List<ProcessHandle> all = of(root);
         all.forEach(ProcessHandle::destroyForcibly);
         try {
-            root.waitFor(NANOS_TO_DIE, TimeUnit.NANOSECONDS);
+            root.waitFor(KILL_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
             long start = System.nanoTime();
-            while (all.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() - start < NANOS_TO_DIE) {
+            while (all.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() - start < KILL_TIMEOUT_NANOS) {
                 Thread.sleep(POLL_MILLIS);
             }
         } catch (InterruptedException e) {

@@ -16,14 +16,9 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
     static final ProcessorTime UNKNOWN = new ProcessorTime(Map.of(), false, 0);
 
     /** The assumed ratio of waiting to running, so that 5% of a core counts as busy. An idle JVM uses far less. */
-    private static final int ASSUMED_WAIT = 19;
+    private static final int ASSUMED_WAIT_RATIO = 19;
 
-    /**
-     * How long one thread has run, and how long it has waited for a core.
-     *
-     * @param used the nanoseconds for which it ran
-     * @param waited the nanoseconds for which it was ready to run, but had no core
-     */
+    /** The nanoseconds for which one thread has run, and for which it was ready to run but had no core. */
     record Times(long used, long waited) {
 
         static final Times NONE = new Times(0, 0);
@@ -33,12 +28,12 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
         }
     }
 
-    /** Assumes a wait: without it, a process that gets little of a loaded machine would look idle. */
+    /** For sources that report no waiting time. It is estimated, or a starved process would look idle. */
     static ProcessorTime ofWholeProcess(long pid, long usedNanos, boolean stopped, Duration resolution) {
         return new ProcessorTime(
-                Map.of(pid, new Times(usedNanos, ASSUMED_WAIT * usedNanos)),
+                Map.of(pid, new Times(usedNanos, ASSUMED_WAIT_RATIO * usedNanos)),
                 stopped,
-                (1 + ASSUMED_WAIT) * resolution.toNanos());
+                (1 + ASSUMED_WAIT_RATIO) * resolution.toNanos());
     }
 
     /** The times of the current threads since the earlier reading. */

@@ -36,13 +36,11 @@ public final class Program {
         return this;
     }
 
-    /** Sends its standard error to that of this process. */
     public Program showingErrors() {
         builder.redirectError(Redirect.INHERIT);
         return this;
     }
 
-    /** Makes its standard error a part of its output. */
     public Program mergingErrors() {
         builder.redirectErrorStream(true);
         return this;
@@ -67,7 +65,7 @@ public final class Program {
         }
     }
 
-    /** Passes on each line of a long run as it comes, and returns the exit code. Ctrl-C kills the program too. */
+    /** Passes on each line of output as it comes, and returns the exit code. Ctrl-C kills the program too. */
     public int relay(Charset charset, Consumer<String> lines) throws IOException {
         Process process = start();
         ShutdownHook hook = new ShutdownHook(() -> ProcessTree.kill(process));

@@ -30,7 +30,7 @@ final class PsCpuTimeSource implements CpuTimeSource {
             return ProcessorTime.UNKNOWN;
         }
         boolean stopped = line.group().startsWith("T");
-        // The zeros stand for days and hours that are left out.
+        // Builds an ISO 8601 duration. The leading zeros keep it valid if ps omits the days or hours.
         Duration used = Duration.parse(line.replaceFirst("P0$2DT0$3H$4M$5S"));
         boolean wholeSeconds = output.strip().matches(".*:\\d+");
         return ProcessorTime.ofWholeProcess(

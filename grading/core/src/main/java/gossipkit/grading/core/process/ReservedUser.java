@@ -51,17 +51,13 @@ public final class ReservedUser implements AutoCloseable {
         }
     }
 
-    /**
-     * A user for that command, if there is an {@link #ID} in it.
-     *
-     * @throws GraderFault if none is free
-     */
+    /** Reserves a user if the command has an {@link #ID}. Throws a {@link GraderFault} if no id is free. */
     static Optional<ReservedUser> neededBy(List<String> command) {
         return command.contains(ID) ? Optional.of(take()) : Optional.empty();
     }
 
     private static ReservedUser take() {
-        endWhatKilledGradersLeft();
+        killOrphanedProcesses();
         int count = LAST - FIRST + 1;
         // Containers do not see each other's locks, but the limit on a user's processes counts those in all of them.
         int start = ThreadLocalRandom.current().nextInt(count);
@@ -74,10 +70,11 @@ public final class ReservedUser implements AutoCloseable {
 
     /** Reserves the id, unless a submission or a real user has it. */
     static Optional<ReservedUser> take(int id) {
-        return isNobody(id) ? lock(id) : Optional.empty();
+        return isUnassigned(id) ? lock(id) : Optional.empty();
     }
 
-    private static void endWhatKilledGradersLeft() {
+    /** If a user id has processes but is not locked, its grader was killed. Closing the id kills them. */
+    private static void killOrphanedProcesses() {
         UserProcess.all().stream()
                 .map(UserProcess::user)
                 .distinct()
@@ -101,7 +98,7 @@ public final class ReservedUser implements AutoCloseable {
     }
 
     /** Whether the id is valid and no real user has it. The name of a file's owner is then just the number. */
-    private static boolean isNobody(int id) {
+    private static boolean isUnassigned(int id) {
         try {
             Path file = Files.createTempFile("gossipkit-user", null);
             try {
@@ -121,7 +118,6 @@ public final class ReservedUser implements AutoCloseable {
         return id;
     }
 
-    /** The command, with this user's id in place of {@link #ID}. */
     public List<String> in(List<String> command) {
         return command.stream()
                 .map(word -> word.equals(ID) ? Integer.toString(id) : word)

@@ -18,7 +18,7 @@ record UserProcess(int user, long pid) {
     /** Matches a process in a nested PID namespace, which has one id for each level. */
     private static final Pattern IN_NESTED_NAMESPACE = Pattern.compile("(?m)^NSpid:\\s+\\d+\\s+\\d");
 
-    private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);
+    private static final long KILL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
@@ -41,15 +41,11 @@ record UserProcess(int user, long pid) {
         }
     }
 
-    /**
-     * Kills all processes of a user, and those that they start meanwhile.
-     *
-     * @return whether none is left; the system may be unable to end one
-     */
+    /** Kills all processes of a user, even new ones. Returns false if one is still alive after the timeout. */
     static boolean endAllOf(int user) {
         long start = System.nanoTime();
         for (List<UserProcess> left = of(user); !left.isEmpty(); left = of(user)) {
-            if (System.nanoTime() - start > NANOS_TO_DIE) {
+            if (System.nanoTime() - start > KILL_TIMEOUT_NANOS) {
                 return false;
             }
             left.forEach(process -> ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly));

@@ -13,7 +13,7 @@ final class Watchdog implements AutoCloseable {
 
     /** The watchdog's finding about the current request. */
     enum Verdict {
-        /** The answer may still come. */
+        /** No limit is exceeded, so the answer may still come. */
         PATIENT,
         /** The process has computed more than the limit. */
         COMPUTED,
@@ -37,46 +37,42 @@ final class Watchdog implements AutoCloseable {
     /** A request is given up as stalled after this many times its limit in wall-clock time, whatever the cause. */
     private static final int STALL_FACTOR = 40;
 
-    private static final long IDLE = 0;
+    private static final long NO_REQUEST = 0;
 
     private final Process process;
     private final CpuTimeSource source;
     private final long limitNanos;
     private final AwakeClock clock;
-    private volatile long lifeNanos;
+    private volatile long budgetEndNanos;
     private volatile long allowedNanos;
 
-    private volatile long since = IDLE;
+    private volatile long requestStart = NO_REQUEST;
     private volatile Verdict verdict = Verdict.PATIENT;
-    private volatile boolean lifeSpent;
+    private volatile boolean budgetSpent;
     private volatile boolean closed;
-    private long computed;
-    private long told;
+    private long usedNanos;
+    private long reportedNanos;
     private long stoppedNanos;
 
-    /**
-     * @param limit the CPU time limit for one request
-     * @param life the total CPU time limit
-     */
-    Watchdog(Process process, Duration limit, Duration life, CpuTimeSource source, LongSupplier nanoTime) {
+    /** {@code limit} is the CPU time for one request, and {@code budget} that for all requests together. */
+    Watchdog(Process process, Duration limit, Duration budget, CpuTimeSource source, LongSupplier nanoTime) {
         this.source = source;
         this.process = process;
         this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
-        this.lifeNanos = life.toNanos();
+        this.budgetEndNanos = budget.toNanos();
         this.limitNanos = limit.toNanos();
         this.allowedNanos = limitNanos;
         new DaemonThread("watchdog", this::watch).start();
     }
 
-    /** Starts a new total CPU budget. Returns the CPU time that was used and not yet reported. */
-    synchronized long beginLife(Duration life) {
+    synchronized long beginBudget(Duration budget) {
         readTimes();
-        lifeNanos = computed + life.toNanos();
+        budgetEndNanos = usedNanos + budget.toNanos();
         return takeComputedNanos();
     }
 
-    private synchronized void checkLife() {
-        lifeSpent = computed > lifeNanos;
+    private synchronized void checkBudget() {
+        budgetSpent = usedNanos > budgetEndNanos;
     }
 
     void allow(Duration computing) {
@@ -84,15 +80,15 @@ final class Watchdog implements AutoCloseable {
     }
 
     void exchangeBegins() {
-        since = System.nanoTime() | 1;
+        // The lowest bit keeps the value apart from NO_REQUEST.
+        requestStart = System.nanoTime() | 1;
     }
 
     void exchangeEnds() {
-        since = IDLE;
+        requestStart = NO_REQUEST;
     }
 
-    /** Whether the watchdog killed the process because an answer did not come. */
-    boolean hasBitten() {
+    boolean hasTimedOut() {
         return verdict != Verdict.PATIENT;
     }
 
@@ -100,15 +96,14 @@ final class Watchdog implements AutoCloseable {
         return verdict;
     }
 
-    /** Whether the watchdog killed the process for exceeding its total CPU budget. */
-    boolean sawLifeSpent() {
-        return lifeSpent;
+    boolean sawBudgetSpent() {
+        return budgetSpent;
     }
 
     /** The CPU time used since the last call. */
     synchronized long takeComputedNanos() {
-        long more = computed - told;
-        told = computed;
+        long more = usedNanos - reportedNanos;
+        reportedNanos = usedNanos;
         return more;
     }
 
@@ -119,36 +114,37 @@ final class Watchdog implements AutoCloseable {
         closed = true;
     }
 
+    /** Polls the process. A slow request gets a first reading, and is then judged by what it has used since. */
     private void watch() {
-        long watched = IDLE;
-        long watchedSince = IDLE;
+        long measuredRequest = NO_REQUEST;
+        long measuredSince = NO_REQUEST;
         long lastReading = clock.nanos();
         ProcessorTime before = null;
         while (!closed && process.isAlive()) {
-            long start = since;
+            long start = requestStart;
             long now = clock.nanos();
-            if (start != IDLE && start != watched && System.nanoTime() - start > READING_INTERVAL_NANOS) {
-                watched = start;
-                before = times();
+            if (start != NO_REQUEST && start != measuredRequest && System.nanoTime() - start > READING_INTERVAL_NANOS) {
+                measuredRequest = start;
+                before = timesWithGraderWait();
                 stoppedNanos = 0;
                 // Count from this first reading, because any earlier wait for a core was not measured.
-                watchedSince = clock.nanos();
-            } else if (start != IDLE && start == watched && now - lastReading > READING_INTERVAL_NANOS) {
+                measuredSince = clock.nanos();
+            } else if (start != NO_REQUEST && start == measuredRequest && now - lastReading > READING_INTERVAL_NANOS) {
                 lastReading = now;
-                ProcessorTime times = times();
+                ProcessorTime times = timesWithGraderWait();
                 if (before.usedNanos() == 0 && times.usedNanos() > 0) {
                     // The first reading has failed, so the difference would include all earlier exchanges.
-                    watched = IDLE;
+                    measuredRequest = NO_REQUEST;
                 } else {
-                    Verdict found = judge(now - watchedSince, times, before);
-                    verdict = start == since ? found : Verdict.PATIENT;
+                    Verdict found = judge(now - measuredSince, times, before);
+                    verdict = start == requestStart ? found : Verdict.PATIENT;
                 }
             } else if (now - lastReading > BUDGET_READING_INTERVAL_NANOS) {
                 lastReading = now;
                 readTimes();
             }
-            checkLife();
-            if (hasBitten() || lifeSpent) {
+            checkBudget();
+            if (hasTimedOut() || budgetSpent) {
                 ProcessTree.kill(process);
                 return;
             }
@@ -171,14 +167,14 @@ final class Watchdog implements AutoCloseable {
         return elapsed > STALL_FACTOR * Math.max(limitNanos, allowedNanos) ? Verdict.STALLED : Verdict.PATIENT;
     }
 
-    private ProcessorTime times() {
+    private ProcessorTime timesWithGraderWait() {
         return readTimes().plus(source.waitOfGrader());
     }
 
     /** Reads the times and keeps the highest total, because a dead process reports nothing. */
     private synchronized ProcessorTime readTimes() {
         ProcessorTime times = source.readTree(process.toHandle());
-        computed = Math.max(computed, times.usedNanos());
+        usedNanos = Math.max(usedNanos, times.usedNanos());
         return times;
     }
 

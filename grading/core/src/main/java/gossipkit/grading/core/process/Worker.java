@@ -37,15 +37,15 @@ public final class Worker {
         frames = new Frames(process.getInputStream(), process.getOutputStream(), WorkerPipe.FRAME_BYTES_MAX);
     }
 
-    /** Sends a request, once the worker has started. */
     public void send(Record request) throws Died {
         try {
             while (!ready) {
+                // Skips any output before the READY byte. The end of the stream, -1, also stops the loop.
                 ready = process.getInputStream().read() <= WorkerPipe.READY;
             }
             frames.send(WorkerPipe.encode(request));
         } catch (IOException brokenPipe) {
-            throw ended();
+            throw killAndExplain();
         }
     }
 
@@ -53,14 +53,14 @@ public final class Worker {
         try {
             return WorkerPipe.decode(frames.receive(), type);
         } catch (EOFException closed) {
-            throw ended();
+            throw killAndExplain();
         } catch (IOException unreadable) {
             kill();
             throw new Died("said something that is no report");
         }
     }
 
-    private Died ended() {
+    private Died killAndExplain() {
         kill();
         return new Died(process.isAlive() ? "does not answer" : "ended with exit code " + process.exitValue());
     }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 public final class WorkerPool implements AutoCloseable {
 
     private final BiFunction<Integer, Path, Program> programs;
-    private final Deque<Integer> free;
+    private final Deque<Integer> freeNumbers;
     private final Map<Integer, Worker> workers = new HashMap<>();
     private final ShutdownHook shutdownHook;
     private boolean closed;
@@ -38,19 +38,19 @@ public final class WorkerPool implements AutoCloseable {
 
     /**
      * @param programs makes a worker's command from its number and its temporary folder
-     * @param size how many workers there are at most
-     * @param interrupted told if this process ends before the pool is closed, once all workers are gone
+     * @param onShutdown runs if this process ends before the pool is closed, once all workers are gone
      */
-    public WorkerPool(BiFunction<Integer, Path, Program> programs, int size, Runnable interrupted) {
+    public WorkerPool(BiFunction<Integer, Path, Program> programs, int size, Runnable onShutdown) {
         this.programs = programs;
-        this.free = new ConcurrentLinkedDeque<>(IntStream.range(0, size).boxed().toList());
+        this.freeNumbers =
+                new ConcurrentLinkedDeque<>(IntStream.range(0, size).boxed().toList());
         this.shutdownHook = new ShutdownHook(() -> {
             killAll();
-            interrupted.run();
+            onShutdown.run();
         });
     }
 
-    /** Starts the jobs in their order on so many threads, and waits for all. The first failure is thrown at once. */
+    /** Starts the jobs in their order, in parallel, and waits for all. The first failure is thrown at once. */
     public static <J> void inParallel(int threadCount, List<J> jobs, Consumer<J> action) {
         ExecutorService threads = Executors.newFixedThreadPool(threadCount);
         CompletionService<J> done = new ExecutorCompletionService<>(threads);
@@ -60,8 +60,8 @@ public final class WorkerPool implements AutoCloseable {
                 done.take().get();
             }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
+            throw e.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
                     : new GraderFault("a job crashed: " + e.getCause(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -71,13 +71,9 @@ public final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /**
-     * Lends a worker to the task. No more threads may call this at the same time than the pool's size.
-     *
-     * @throws StoppedException if the pool is closed
-     */
+    /** Lends out a worker to at most {@code size} threads at once. Throws {@link StoppedException} if closed. */
     public <T> T withWorker(Task<T> task) throws Worker.Died {
-        int number = free.pop();
+        int number = freeNumbers.pop();
         try {
             return task.run(worker(number));
         } finally {
@@ -96,7 +92,7 @@ public final class WorkerPool implements AutoCloseable {
     }
 
     private synchronized void release(int number) {
-        free.push(number);
+        freeNumbers.push(number);
         requireOpen();
         if (workers.containsKey(number) && workers.get(number).wasKilled()) {
             workers.remove(number).close();

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * The failures of a grade that are only advice, because the course sets {@code rules: false}. A failure is not advice
- * if it can explain a lost task, or what prevents the pass.
+ * if it can explain why a task lost its points, or why the submission does not pass.
  */
 public record Advice(GradeReport report) {
 
@@ -18,7 +18,7 @@ public record Advice(GradeReport report) {
                 .toList());
     }
 
-    /** Whether some advice may be why a guarantee is broken, or why one would be in a grade of the whole lab. */
+    /** Whether an advised failure may break a guarantee. If no guarantee was run, this is judged from the rules. */
     public boolean mayBreakGuarantee() {
         return report.guarantees().isEmpty()
                 ? report.items().stream()
@@ -29,13 +29,13 @@ public record Advice(GradeReport report) {
                 : report.unmetGuarantees().stream().anyMatch(CheckReport::breaksGuarantee);
     }
 
-    List<ItemReport> markedIn(List<ItemReport> tasks) {
+    List<ItemReport> withAdviceMarked(List<ItemReport> tasks) {
         return tasks.stream()
-                .map(task -> new ItemReport(task.item(), task.points(), task.checks(), task.dropped(), idsIn(task)))
+                .map(task -> new ItemReport(task.item(), task.points(), task.checks(), task.dropped(), adviceIn(task)))
                 .toList();
     }
 
-    private List<String> idsIn(ItemReport task) {
+    private List<String> adviceIn(ItemReport task) {
         if (!task.hasAllPoints() && task.failedEssential().isEmpty()) {
             // This task has no essential check, so each of its failures costs points.
             return List.of();

@@ -19,14 +19,12 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
         return FailureOrder.byTask(items);
     }
 
-    /** The failures of all groups, in their order. */
     public static List<CheckReport> checksOf(List<FailureGroup> groups) {
         return groups.stream()
                 .flatMap(group -> Stream.concat(Stream.of(group.first), group.repeats.stream()))
                 .toList();
     }
 
-    /** The rule that is broken, if the failures name one. */
     public Optional<Rule> rule() {
         return first.message().flatMap(Message::rule);
     }

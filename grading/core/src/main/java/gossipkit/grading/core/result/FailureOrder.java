@@ -26,7 +26,7 @@ final class FailureOrder {
             .thenComparing(failed -> !failed.check().essential());
 
     /** Orders the failures of one cause. A short example test is easier to read than a generated history. */
-    private static final Comparator<Failed> PLAINEST_FIRST = BY_KIND.thenComparing(
+    private static final Comparator<Failed> CLEAREST_FIRST = BY_KIND.thenComparing(
                     failed -> !failed.check().showsClassicMistake())
             .thenComparing(Failed::isLongExample)
             .thenComparing(failed -> failed.check().history())
@@ -38,21 +38,20 @@ final class FailureOrder {
 
     private FailureOrder() {}
 
-    /** @param urgent whether the learner should read it before the others */
     private record Failed(ItemReport item, CheckReport check, boolean urgent) {
 
-        /** Counted before shrinking, so that a grade without shrinking has the same order of causes. */
+        /** The calls of the run before shrinking, so that a grade without shrinking has the same order of causes. */
         Optional<Integer> calls() {
             return check.message().map(message -> message.failure().calls()).filter(calls -> calls > 0);
         }
 
-        /** The kit shortens only histories. */
+        /** Such a run stays long in the report, because the kit shrinks only histories. */
         boolean isLongExample() {
             return !check.history() && calls().orElse(0) > SHORT_RUN_CALLS_MAX;
         }
     }
 
-    /** The failures with one cause, the plainest first. */
+    /** The failures with one cause, the clearest first. */
     private record Cause(List<Failed> failures) {
 
         Failed shown() {
@@ -88,7 +87,7 @@ final class FailureOrder {
 
     /** Begins with the first task that has a visible failure. */
     static List<FailureGroup> byTask(List<ItemReport> items) {
-        Set<String> idsOfFirst = items.stream()
+        Set<String> idsOfFirstTask = items.stream()
                 .map(FailureOrder::withoutAdvice)
                 .filter(failures -> failures.stream()
                         .anyMatch(check -> !check.hidden() && !check.didNotRun() && !check.isUnwritten()))
@@ -96,7 +95,7 @@ final class FailureOrder {
                 .flatMap(List::stream)
                 .map(CheckReport::id)
                 .collect(Collectors.toSet());
-        return of(items, check -> idsOfFirst.contains(check.id()));
+        return of(items, check -> idsOfFirstTask.contains(check.id()));
     }
 
     /** Urgent failures first, then the earliest task; within a task, an essential check, and then the shortest run. */
@@ -109,7 +108,7 @@ final class FailureOrder {
                         failed -> failed.check().cause(), LinkedHashMap::new, Collectors.toList()));
         return byCause.values().stream()
                 .map(failures ->
-                        new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
+                        new Cause(failures.stream().sorted(CLEAREST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
                         .thenComparing(cause -> !cause.shown().check().showsClassicMistake())
                         .thenComparing(Cause::mayBeConsequence)

@@ -33,7 +33,7 @@ public record GradeDiagnosis(GradeReport report) {
         return FailureOrder.of(report.items(), check -> check.showsClassicMistake() || causes.contains(check.cause()));
     }
 
-    /** The failures worth repeating now. Tasks build on each other, so they end where a task fails its essential check. */
+    /** The failures of the next task, and of all tasks before the first one that fails its essential check. */
     public List<FailureGroup> currentGroups() {
         List<ItemReport> working = report.items().stream()
                 .takeWhile(task -> task.failedEssential().isEmpty())
@@ -116,11 +116,11 @@ public record GradeDiagnosis(GradeReport report) {
         if (leadingGuarantee().filter(guarantee -> !guarantee.isUnwritten()).isPresent()) {
             return Optional.empty();
         }
-        return nextAmong(report.items(), groups)
-                .or(() -> nextAmong(report.bonusItems(), FailureGroup.of(report.bonusItems())));
+        return nextTaskAmong(report.items(), groups)
+                .or(() -> nextTaskAmong(report.bonusItems(), FailureGroup.of(report.bonusItems())));
     }
 
-    private static Optional<ItemReport> nextAmong(List<ItemReport> tasks, List<FailureGroup> groups) {
+    private static Optional<ItemReport> nextTaskAmong(List<ItemReport> tasks, List<FailureGroup> groups) {
         return tasks.stream()
                 .filter(task -> groups.isEmpty()
                         ? !task.isFull()
@@ -165,7 +165,7 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
-    /** The guarantee that prevents the pass, if neither the points nor a classic mistake do. */
+    /** The guarantee that prevents the pass, if the points suffice and there is no classic mistake. */
     public Optional<CheckReport> leadingGuarantee() {
         return report.unmetGuarantees().stream()
                 .findFirst()

@@ -9,7 +9,6 @@ import java.util.OptionalLong;
  * The header of a grade's report: what was graded, and under which conditions.
  *
  * @param kit the kit's version
- * @param subject the subject's name
  * @param seed the random seed; empty if it is hidden
  * @param isolation where the subject ran
  */

@@ -103,7 +103,7 @@ public record GradeReport(
     /** This report with the {@link Advice} of each task marked, if the course gives no points for rules. */
     public GradeReport withAdvice() {
         Advice advice = new Advice(this);
-        return lab().terms().rules() ? this : with(advice.markedIn(items), advice.markedIn(bonusItems));
+        return lab().terms().rules() ? this : with(advice.withAdviceMarked(items), advice.withAdviceMarked(bonusItems));
     }
 
     /** The same, had the subject run elsewhere. */

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /**
  * The results of all checks of one guarantee, and the state that a report shows for it.
  *
- * @param sentence what the guarantee says
  * @param check the check that decides the pass
  * @param laterRuns the checks with later tasks that the learner has implemented
  * @param atScale the check with a larger run than a pass needs, if the lab has one
@@ -33,7 +32,7 @@ public record GuaranteeReport(
         HOLDS,
         /** It held in its runs, but a rule that it depends on is broken. */
         AT_RISK,
-        /** It is broken only with a later task, or at scale. */
+        /** It is broken only in a {@link LaterRun}, or in the larger run that a pass does not need. */
         IN_PART,
         /** The run that decides the pass has violated the guarantee. */
         BROKEN,
@@ -48,7 +47,7 @@ public record GuaranteeReport(
                 .toList();
     }
 
-    /** The guarantee that one of the report's deciding checks is about. */
+    /** The report for the guarantee whose pass that check decides. */
     public static GuaranteeReport of(GradeReport report, CheckReport check) {
         // A stored grade may have a guarantee that lab.yaml has since lost.
         Guarantee guarantee = report.lab()

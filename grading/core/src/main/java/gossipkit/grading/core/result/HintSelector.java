@@ -9,12 +9,12 @@ import java.util.Optional;
 /** Chooses the hints for a failure by what went wrong, and only then by the check that saw it. */
 final class HintSelector {
 
-    private static final List<String> EXCEPTION = List.of(
+    private static final List<String> EXCEPTION_HINTS = List.of(
             "Your code threw an exception. Which variable has a value at that line that your code did not expect?",
             "Follow the run call by call, and write down what your fields hold before the last call.",
             "Replay the run with a println before the place that throws: the diagram shows what each call prints.");
 
-    private static final List<String> ENDLESS = List.of(
+    private static final List<String> TIMEOUT_HINTS = List.of(
             "Which loop, recursion or wait of your code may not end, or may take very long, for this input?",
             "Check the condition of each loop for an empty collection, for a single element, and for a huge number.",
             "Each round of a loop must bring it nearer to its end. Never count up to a number that an input chooses.");
@@ -34,14 +34,14 @@ final class HintSelector {
                 .orElse(List.of());
         // A check with several hints uses them for all its failures, instead of the hints of a clause.
         if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
-            return ofException.isEmpty() ? check.hints() : withAddition(check.hints(), ofException.get(0));
+            return ofException.isEmpty() ? check.hints() : appendToFirst(check.hints(), ofException.get(0));
         }
         if (!ofException.isEmpty()) {
             return ofException;
         }
         return switch (outcome) {
-            case CRASHED -> failure.flatMap(Failure::place).isPresent() ? EXCEPTION : List.of();
-            case TIMED_OUT -> ENDLESS;
+            case CRASHED -> failure.flatMap(Failure::place).isPresent() ? EXCEPTION_HINTS : List.of();
+            case TIMED_OUT -> TIMEOUT_HINTS;
             default ->
                 failure.flatMap(Failure::clause)
                         .flatMap(check.lab()::clause)
@@ -53,14 +53,14 @@ final class HintSelector {
     /** An example test may have one hint about its special case, which is appended to the clause's first hint. */
     private static List<String> withHintOfExample(Clause clause, CheckInfo check) {
         return check.hints().size() == 1
-                ? withAddition(clause.hints(), check.hints().get(0))
+                ? appendToFirst(clause.hints(), check.hints().get(0))
                 : clause.hints();
     }
 
-    private static List<String> withAddition(List<String> plain, String toFirst) {
-        List<String> hints = new ArrayList<>(plain);
+    private static List<String> appendToFirst(List<String> original, String addition) {
+        List<String> hints = new ArrayList<>(original);
         if (!hints.isEmpty()) {
-            hints.set(0, hints.get(0) + " " + toFirst);
+            hints.set(0, hints.get(0) + " " + addition);
         }
         return List.copyOf(hints);
     }

@@ -27,22 +27,18 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
     private static final int ENTRIES_MAX = 6;
     private static final int CHARS_MAX = 200;
     private static final int JOINED_CHARS_MAX = 24;
-    private static final String NOTHING = "-";
+    private static final String ABSENT = "-";
 
-    /**
-     * One row: an entry of the member's state, or a timer.
-     *
-     * @param cells one for each heading
-     */
+    /** One row, with a cell for each heading: an entry of the member's state, or a timer. */
     public record Entry(String name, List<String> cells, String note, boolean differs) {}
 
     /** Builds the table; empty if the actual state is known and no entry differs. */
     public static Optional<StateTable> of(Holdings holdings) {
         List<String> headings = headings(holdings);
-        Map<String, String> held = holdings.held().or(holdings::expected).orElseThrow();
-        Map<String, String> expected = holdings.expected().orElse(held);
-        Predicate<String> differs = name -> !Objects.equals(held.get(name), expected.get(name));
-        List<String> names = Stream.of(held, expected, holdings.notes())
+        Map<String, String> actual = holdings.held().or(holdings::expected).orElseThrow();
+        Map<String, String> expected = holdings.expected().orElse(actual);
+        Predicate<String> differs = name -> !Objects.equals(actual.get(name), expected.get(name));
+        List<String> names = Stream.of(actual, expected, holdings.notes())
                 .flatMap(map -> map.keySet().stream())
                 .distinct()
                 .sorted(Comparator.comparing((String name) -> !differs.test(name))
@@ -52,7 +48,7 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
         List<Entry> all = names.stream()
                 .map(name -> new Entry(
                         safe(name),
-                        cells(held.get(name), expected.get(name)).subList(0, headings.size()),
+                        cells(actual.get(name), expected.get(name)).subList(0, headings.size()),
                         safe(holdings.notes().getOrDefault(name, "")),
                         differs.test(name)))
                 .collect(Collectors.groupingBy(
@@ -62,12 +58,15 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
                 .flatMap(StateTable::joined)
                 .toList();
         List<Entry> entries = all.stream().limit(ENTRIES_MAX).toList();
-        int rest = all.size() - entries.size();
-        long wrong = all.stream().skip(ENTRIES_MAX).filter(Entry::differs).count();
-        String more = rest == 0 ? "" : "and " + rest + " more" + (wrong == 0 ? "" : ", " + wrong + " of them wrong");
-        boolean telling = entries.stream()
+        int omitted = all.size() - entries.size();
+        long omittedWrong =
+                all.stream().skip(ENTRIES_MAX).filter(Entry::differs).count();
+        String more = omitted == 0
+                ? ""
+                : "and " + omitted + " more" + (omittedWrong == 0 ? "" : ", " + omittedWrong + " of them wrong");
+        boolean isInformative = entries.stream()
                 .anyMatch(entry -> entry.differs() || holdings.held().isEmpty());
-        return Optional.of(new StateTable(headings, entries, more)).filter(table -> telling);
+        return Optional.of(new StateTable(headings, entries, more)).filter(table -> isInformative);
     }
 
     /** Entries that say the same share a line, if their names are short enough: {@code node2..node9}. */
@@ -87,11 +86,11 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
         return holdings.expected().isEmpty() ? List.of(member + " holds") : List.of(member + " holds", "should hold");
     }
 
-    private static List<String> cells(String held, String expected) {
-        if (Objects.equals(held, expected)) {
-            return Collections.nCopies(2, held == null ? "" : safe(held));
+    private static List<String> cells(String actual, String expected) {
+        if (Objects.equals(actual, expected)) {
+            return Collections.nCopies(2, actual == null ? "" : safe(actual));
         }
-        ValueMismatch texts = ValueMismatch.of(expected == null ? NOTHING : expected, held == null ? NOTHING : held)
+        ValueMismatch texts = ValueMismatch.of(expected == null ? ABSENT : expected, actual == null ? ABSENT : actual)
                 .within(CHARS_MAX, CHARS_MAX);
         return List.of(safe(texts.found()), safe(texts.expected()));
     }

@@ -38,7 +38,7 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
 
     @Override
     public Object findSerializer(Annotated annotated) {
-        return annotated instanceof AnnotatedClass && isNamed(annotated.getRawType())
+        return annotated instanceof AnnotatedClass && isWrittenWithName(annotated.getRawType())
                 ? new Writer()
                 : super.findSerializer(annotated);
     }
@@ -46,11 +46,11 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
     @Override
     public Object findDeserializer(Annotated annotated) {
         Class<?> type = annotated.getRawType();
-        boolean isStep = type.isInterface() && type.isSealed() || isNamed(type);
+        boolean isStep = type.isInterface() && type.isSealed() || isWrittenWithName(type);
         return annotated instanceof AnnotatedClass && isStep ? new Reader(type) : super.findDeserializer(annotated);
     }
 
-    private static boolean isNamed(Class<?> type) {
+    private static boolean isWrittenWithName(Class<?> type) {
         return type.isRecord() && Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
     }
 
@@ -95,13 +95,13 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
                             && one.getSimpleName().equals(json.path(0).asText()))
                     .findFirst();
             try {
-                return named.isPresent() ? step(named.get(), (ArrayNode) json, context) : ofRow(json, context);
+                return named.isPresent() ? readStep(named.get(), (ArrayNode) json, context) : ofRow(json, context);
             } catch (ReflectiveOperationException | IllegalArgumentException e) {
                 throw JsonMappingException.from(in, "no " + type.getSimpleName(), e);
             }
         }
 
-        private static Object step(Class<?> kind, ArrayNode json, DeserializationContext context)
+        private static Object readStep(Class<?> kind, ArrayNode json, DeserializationContext context)
                 throws IOException, ReflectiveOperationException {
             RecordComponent[] components = kind.getRecordComponents();
             if (json.size() != components.length + 1) {

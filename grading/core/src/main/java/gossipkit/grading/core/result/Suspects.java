@@ -21,13 +21,11 @@ public record Suspects(List<Place> lines, List<String> methods, List<SourceLine>
 
     public static final Suspects NONE = new Suspects(List.of(), List.of(), List.of());
 
-    /** The most suspicious lines that a report shows. */
     public static final int LINES_MAX = 5;
 
     /** The hint level from which suspicious lines are shown. */
     public static final int FROM_HINT = 2;
 
-    /** A line of code, safe to print. */
     public record SourceLine(Place place, String text) {
 
         private static final int CHARS_MAX = 200;
@@ -52,12 +50,11 @@ public record Suspects(List<Place> lines, List<String> methods, List<SourceLine>
         return lines.stream().collect(Collectors.groupingBy(this::methodOf, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Whether there is something to show to a reader who has asked for so many hints. */
+    /** Whether a report with {@code hintSteps} hints for each failure shows any suspicious line. */
     public boolean areShownWith(int hintSteps) {
         return hintSteps >= FROM_HINT && !lines.isEmpty();
     }
 
-    /** The code in that line, if it may be shown. */
     public Optional<String> codeAt(Place place) {
         return source.stream()
                 .filter(line -> line.place().equals(place))

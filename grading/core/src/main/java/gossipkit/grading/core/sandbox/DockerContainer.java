@@ -15,7 +15,7 @@ public final class DockerContainer {
 
     private DockerContainer() {}
 
-    /** How to build and use it, a line each; none for a learner's kit, which has no {@code Dockerfile}. */
+    /** Lines on how to build and use the container; none for a learner's kit, which has no {@code Dockerfile}. */
     public static List<String> instructions(KitFolder kit) {
         if (kit.isLearners()) {
             return List.of();

@@ -30,7 +30,7 @@ public final class GuardedMockito {
         return folder.resolve("mockito-jars/" + lab + ".jar");
     }
 
-    /** Writes nothing unless the lab has Mockito 2 or newer. */
+    /** Writes the patched jar to {@link #jarOf}, if the lab has Mockito 2 or newer. */
     static void write(Lab lab, Path folder) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         for (Path jar : lab.project().librariesOfOwnTests()) {

@@ -108,7 +108,8 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     /**  Learners may read the reason, so it names no check. */
     private void requireFairSandbox(SubjectSources sources, boolean manyGrades) throws Ungradable {
         Lab lab = sources.lab();
-        if (!referencePasses.computeIfAbsent(lab, first -> hostingOf(lab).isFair(() -> reference(lab), manyGrades))) {
+        if (!referencePasses.computeIfAbsent(
+                lab, first -> hostingOf(lab).canPassHere(() -> reference(lab), manyGrades))) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     sources.name(),

@@ -63,6 +63,7 @@ final class LibraryPatches {
     /**
      * @param methods a pattern for the names of methods
      * @param guarded the type of their parameter, or else of their result, that goes through the guard
+     * @param guard the name of a method of {@link LibraryGuards}
      */
     private record Patch(String className, String methods, Class<?> guarded, String guard) {}
 
@@ -87,7 +88,6 @@ final class LibraryPatches {
         }
     }
 
-    /** Changes the class files of Mockito, by their paths. */
     static void applyToMockito(Map<String, byte[]> entries) {
         for (Patch patch : MOCKITO_PATCHES) {
             entries.compute(
@@ -123,7 +123,7 @@ final class LibraryPatches {
         int slot = (method.access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
         for (Type parameter : Type.getArgumentTypes(method.desc)) {
             if (parameter.equals(Type.getType(patch.guarded()))) {
-                InsnList code = guard(patch);
+                InsnList code = callOfGuard(patch);
                 code.insert(new VarInsnNode(Opcodes.ALOAD, slot));
                 code.add(new VarInsnNode(Opcodes.ASTORE, slot));
                 method.instructions.insert(code);
@@ -140,13 +140,13 @@ final class LibraryPatches {
         }
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction.getOpcode() == Opcodes.ARETURN) {
-                method.instructions.insertBefore(instruction, guard(patch));
+                method.instructions.insertBefore(instruction, callOfGuard(patch));
             }
         }
         return true;
     }
 
-    private static InsnList guard(Patch patch) {
+    private static InsnList callOfGuard(Patch patch) {
         Method guard = Stream.of(LibraryGuards.class.getMethods())
                 .filter(method -> method.getName().equals(patch.guard()))
                 .findFirst()

@@ -50,7 +50,6 @@ public final class MockitoAgent {
         }
     }
 
-    /** The options that start the agent. */
     public static List<String> options(Path jars) {
         return Files.exists(jars.resolve(AGENT))
                 ? List.of("-javaagent:" + jars.resolve(AGENT), "-Xbootclasspath/a:" + jars.resolve(BOOT))
@@ -68,6 +67,7 @@ public final class MockitoAgent {
         return Optional.empty();
     }
 
+    /** Replaces the static initialiser of Mockito's mock maker with one that takes the agent that already runs. */
     private static void useRunningAgent(ClassNode type) {
         type.methods.removeIf(method -> method.name.equals("<clinit>"));
         MethodVisitor code = type.visitMethod(Opcodes.ACC_STATIC, "<clinit>", "()V", null, null);

@@ -39,7 +39,7 @@ final class StandInClass {
 
     private static void addConstructor(ClassWriter type, Part part) {
         Type[] parameters = part.constructor().stream().map(Type::getType).toArray(Type[]::new);
-        GeneratorAdapter code = begin(type, new Method("<init>", Type.VOID_TYPE, parameters));
+        GeneratorAdapter code = beginMethodWithThis(type, new Method("<init>", Type.VOID_TYPE, parameters));
         code.loadArgArray();
         code.invokeConstructor(STAND_IN, Method.getMethod("void <init> (Object[])"));
         code.returnValue();
@@ -47,7 +47,7 @@ final class StandInClass {
     }
 
     private static void addMethod(ClassWriter type, Type labInterface, Method method) {
-        GeneratorAdapter code = begin(type, method);
+        GeneratorAdapter code = beginMethodWithThis(type, method);
         code.getField(STAND_IN, "member", Type.getType(Object.class));
         code.checkCast(labInterface);
         code.loadArgs();
@@ -56,7 +56,7 @@ final class StandInClass {
         code.endMethod();
     }
 
-    private static GeneratorAdapter begin(ClassWriter type, Method method) {
+    private static GeneratorAdapter beginMethodWithThis(ClassWriter type, Method method) {
         GeneratorAdapter code = new GeneratorAdapter(Opcodes.ACC_PUBLIC, method, null, null, type);
         code.loadThis();
         return code;

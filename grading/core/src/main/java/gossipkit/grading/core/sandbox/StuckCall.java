@@ -10,7 +10,7 @@ import java.io.IOException;
  * The last status that a sandboxed process sent about a call of the submission that has not returned.
  *
  * @param waits whether the call waits instead of computing
- * @param place such as {@code " at Gate.java:12"}; empty if no line of the submission is known
+ * @param place such as {@code " at Counter.java:12"}; empty if no line of the submission is known
  */
 record StuckCall(boolean waits, String place) {
 

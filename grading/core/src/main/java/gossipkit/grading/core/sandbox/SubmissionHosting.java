@@ -25,7 +25,7 @@ public interface SubmissionHosting extends AutoCloseable {
             return shared;
         }
 
-        /** Adds what learners' own tests need of that lab to the jar or the folder of their process. */
+        /** Adds the lab's classes or libraries that learners' own tests need to their process's jar or folder. */
         default void addForOwnTests(Lab lab, JarOutputStream jar, Path folder) throws IOException {
             HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
         }
@@ -36,8 +36,12 @@ public interface SubmissionHosting extends AutoCloseable {
 
     Instances start(CompiledSubject compiled, Part part, Budget budget);
 
-    /** Whether correct code can pass on this machine. That is in doubt only if the checks run in the sandbox too. */
-    default boolean isFair(Supplier<CompiledSubject> reference, boolean manyGrades) {
+    /**
+     * Whether correct code can pass on this machine. That is in doubt only if the checks run in the sandbox too.
+     *
+     * @param manyGrades whether enough grades follow to justify preparations that speed them up
+     */
+    default boolean canPassHere(Supplier<CompiledSubject> reference, boolean manyGrades) {
         return true;
     }
 

@@ -28,14 +28,13 @@ final class CopyChooser {
     private final Map<SourceFile, String> reasons = new LinkedHashMap<>();
     private List<SourceFile> left;
 
-    /** Tells files with the same code apart, such as by a hash of the files that they use. */
+    /** Tells files with the same code apart, such as by a hash of their helpers. Not the kit's fingerprint. */
     @FunctionalInterface
     interface Fingerprint {
         String of(SourceFile file) throws IOException, Ungradable;
     }
 
     /**
-     * @param subject the subject's name
      * @param type the simple name of the class
      * @param files at least one
      * @throws Ungradable if there are too many to compare
@@ -50,12 +49,11 @@ final class CopyChooser {
         this.left = files;
     }
 
-    /** Prefers the files that match. The report gives {@code reason} for the others. */
+    /** Prefers the files that match. Here and below, the report gives {@code reason} for the others. */
     CopyChooser prefer(Predicate<SourceFile> good, String reason) {
         return preferLeast(file -> good.test(file) ? 0 : 1, reason);
     }
 
-    /** Prefers the files with the lowest value. The report gives {@code reason} for the others. */
     CopyChooser preferLeast(ToLongFunction<SourceFile> value, String reason) {
         long least = left.stream().mapToLong(value).min().orElseThrow();
         Map<Boolean, List<SourceFile>> kept =
@@ -79,7 +77,7 @@ final class CopyChooser {
     }
 
     /** Prefers what a compiler would take: a file outside of archives that has the name of the class. */
-    CopyChooser preferPlain() {
+    CopyChooser preferCompilable() {
         return preferLeast(SourceFile::depth, "the copy outside of this archive counts")
                 .prefer(file -> file.name().equals(type + ".java"), "the file named " + type + ".java counts");
     }

@@ -26,7 +26,6 @@ public final class EditedSubject {
         this.argument = argument;
     }
 
-    /** As {@link Subjects#find(String)}. */
     public synchronized SubjectSources sources() throws Ungradable {
         Optional<String> before = hashOfFolder();
         if (before.isEmpty() || !before.equals(hash)) {
@@ -52,7 +51,7 @@ public final class EditedSubject {
                 }
             }
             return Optional.of(all.hex());
-        } catch (IOException | Ungradable theSearchWillTellWhy) {
+        } catch (IOException | Ungradable reportedBySearch) {
             return Optional.empty();
         }
     }

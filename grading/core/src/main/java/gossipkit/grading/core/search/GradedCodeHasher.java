@@ -27,10 +27,10 @@ public final class GradedCodeHasher {
     /** The hash covers the lab's classes, the learner's own tests, or both. */
     public GradedCodeHasher(Lab lab, boolean classes, boolean tests) {
         if (classes) {
-            searches.add(all -> new SourceSearch(all).find(List.of(WantedClass.of(lab, lab.exercise()))));
+            searches.add(inventory -> new SourceSearch(inventory).find(List.of(WantedClass.of(lab, lab.exercise()))));
         }
         if (tests) {
-            searches.add(all -> new TestSearch(all).find(lab));
+            searches.add(inventory -> new TestSearch(inventory).find(lab));
         }
     }
 
@@ -42,7 +42,6 @@ public final class GradedCodeHasher {
         }
     }
 
-    /** The hash of files that are not on the disk. */
     public String hashOf(String name, SourceTree version) throws IOException {
         try {
             return hashOf(new SubmissionInventory(name, version, new UnpackLimit(name), outlines));
@@ -51,11 +50,11 @@ public final class GradedCodeHasher {
         }
     }
 
-    private String hashOf(SubmissionInventory all) throws IOException {
+    private String hashOf(SubmissionInventory inventory) throws IOException {
         StringBuilder hashes = new StringBuilder();
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                hashes.append(search.read(all).codeHash());
+                hashes.append(search.read(inventory).codeHash());
             } catch (Ungradable reportedIfItIsGraded) {
                 hashes.append(NONE);
             }

@@ -20,11 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Says why each Java file and archive of a submission was not compiled.
- *
- * @param main the file that is graded
- */
+/** Says why each Java file and archive of a submission was not compiled with the graded file {@code main}. */
 record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFile main) {
 
     /** @param copies why other copies of the used files were skipped, by their paths */
@@ -47,11 +43,11 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
                 .map(file -> new PassedOver(file.getKey(), file.getValue()))
                 .toList();
         return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks)
-                .withMore(similarFiles(used, reasons.keySet()));
+                .withMore(remarksOnSimilarNames(used, reasons.keySet()));
     }
 
-    /** A remark for each missing class that a file's name resembles. */
-    private List<String> similarFiles(UsedFiles used, Set<String> passedOver) {
+    /** A remark for each missing class whose name resembles that of a file, which suggests a typo. */
+    private List<String> remarksOnSimilarNames(UsedFiles used, Set<String> passedOver) {
         LabKind kind = LabKind.of(wanted.lab());
         List<String> required = wanted.lab().project().outline().required();
         List<String> missing = new ArrayList<>(required);
@@ -94,21 +90,21 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
     }
 
     private String reason(SourceFile file, Set<String> mentioned, LabKind kind) {
-        String own = file.outline().packageName();
-        String named = main.outline().packageName();
-        String expected = named.isEmpty() ? SubjectPackage.ofLearners(wanted.lab()) : named;
-        if (own.equals(wanted.lab().vocabulary()) || own.equals(SubmissionLoader.SHARED)) {
-            return "the grader has its own " + own;
+        String filePackage = file.outline().packageName();
+        String mainPackage = main.outline().packageName();
+        String expected = mainPackage.isEmpty() ? SubjectPackage.ofLearners(wanted.lab()) : mainPackage;
+        if (filePackage.equals(wanted.lab().vocabulary()) || filePackage.equals(SubmissionLoader.SHARED)) {
+            return "the grader has its own " + filePackage;
         }
         if (kind.isGiven(file.outline())) {
             return "the grader has its own copy";
         }
-        if (SubjectPackage.isProvided(own)) {
+        if (SubjectPackage.isProvided(filePackage)) {
             return "it is not in the package " + expected + " or below it";
         }
-        if (!own.equals(named) && file.outline().types().stream().anyMatch(mentioned::contains)) {
+        if (!filePackage.equals(mainPackage) && file.outline().types().stream().anyMatch(mentioned::contains)) {
             return "to be used, it must begin with \"package " + expected + ";\""
-                    + (own.isEmpty() ? "" : " or be imported");
+                    + (filePackage.isEmpty() ? "" : " or be imported");
         }
         return wanted.mayBeIn(main) ? wanted.name() + " does not use it" : "no graded file uses it";
     }

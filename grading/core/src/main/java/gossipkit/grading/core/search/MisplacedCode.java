@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public record MisplacedCode(KitFolder handout, Lab lab) {
 
     /** The kit's own files in a handout, and libraries. */
-    private static final Pattern OF_KIT =
+    private static final Pattern KIT_FILE =
             Pattern.compile("(grading|tests/src|exercise/src/main/java/gossipkit/(?!exercise/)\\w+)/.*|.*\\.jar");
 
     /** Whether the handout has another version of one of the lab's classes, as a file or in an archive. */
@@ -48,23 +48,23 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
         Set<String> given = ProjectPlace.in(handout.root()).values().stream()
                 .flatMap(place -> place.given().stream())
                 .collect(Collectors.toSet());
-        return path -> !OF_KIT.matcher(path).matches()
+        return path -> !KIT_FILE.matcher(path).matches()
                 && !given.contains(path)
                 && folders.stream().noneMatch(path::startsWith);
     }
 
     private boolean hasOtherVersion(SubmissionInventory outside) throws IOException, Ungradable {
         Path folder = handout.exercise(lab);
-        List<SourceFile> inPlace = Files.isDirectory(folder)
+        List<SourceFile> inLabFolder = Files.isDirectory(folder)
                 ? new SubmissionInventory(lab.id(), Map.of(lab.id(), folder)).sources()
                 : List.of();
         WantedClass wanted = WantedClass.of(lab, lab.exercise());
         Predicate<SourceFile> isOfLab = file -> wanted.mayBeIn(file)
-                || inPlace.stream()
+                || inLabFolder.stream()
                         .flatMap(own -> own.outline().types().stream())
                         .anyMatch(file::declares);
-        Predicate<SourceFile> isOtherVersion =
-                isOfLab.and(file -> inPlace.stream().map(SourceFile::codeHash).noneMatch(file.codeHash()::equals));
+        Predicate<SourceFile> isOtherVersion = isOfLab.and(
+                file -> inLabFolder.stream().map(SourceFile::codeHash).noneMatch(file.codeHash()::equals));
         outside.openArchives(isOtherVersion);
         return outside.sources().stream().anyMatch(isOtherVersion);
     }

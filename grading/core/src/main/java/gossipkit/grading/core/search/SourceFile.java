@@ -6,7 +6,6 @@ import gossipkit.grading.core.submission.SourceOutline;
  * A Java file in a submission. Its text is read when it is needed: most files of a large project never are.
  *
  * @param path where it is in the submission; an archive on the way counts as a folder
- * @param tree the folder or archive to read it from
  * @param depth how many nested archives enclose it
  */
 record SourceFile(String path, SourceTree tree, int depth, SourceOutline outline) {

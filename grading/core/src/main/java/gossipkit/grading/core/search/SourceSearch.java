@@ -236,7 +236,7 @@ final class SourceSearch {
                         file -> LabKind.of(lab).accepts(file.outline().packageName()),
                         "it is not in the package " + expected)
                 .prefer(file -> isIn(file, KitFolder.placeOf(lab)), "the copy in " + KitFolder.placeOf(lab) + " counts")
-                .preferPlain()
+                .preferCompilable()
                 .prefer(file -> isIn(file, expected.replace('.', '/')), "the copy in the folder of its package counts")
                 .preferLeast(file -> file.outline().stubs(), "more of its methods are not written yet");
     }

@@ -16,14 +16,11 @@ import java.util.Optional;
 /** The code that a command works on. {@link Subjects#parse} makes a subject from a command-line argument. */
 public sealed interface Subject {
 
-    /** The command-line argument that names this subject. */
     String argument();
 
     Lab lab();
 
     /**
-     * Reads the subject's sources.
-     *
      * @throws gossipkit.grading.core.base.UsageError if this kit lacks the subject's folder
      * @throws Ungradable if the subject has no class of a lab, or more than one, or none that can be read
      */
@@ -34,8 +31,8 @@ public sealed interface Subject {
         return !(this instanceof AtPath);
     }
 
-    /** The argument with which the author names this code locally, where it lies in the exercise folder. */
-    default String atHome() {
+    /** The argument by which the author names this code on their own machine, where it is in the exercise folder. */
+    default String localArgument() {
         return isOfKit() ? argument() : Starter.argumentFor(lab());
     }
 
@@ -51,7 +48,7 @@ public sealed interface Subject {
 
         static final String OF_FLAGSHIP = "exercise";
 
-        /** How a command line names the learner's class of that lab. */
+        /** How a command line names the learner's class. The default lab, the flagship, has a name of its own. */
         public static String argumentFor(Lab lab) {
             return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : lab.id();
         }
@@ -80,7 +77,6 @@ public sealed interface Subject {
         static final String OF_FLAGSHIP = "solution";
         static final String PREFIX = "solution:";
 
-        /** How a command line names the reference of that lab. */
         public static String argumentFor(Lab lab) {
             return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : PREFIX + lab;
         }

@@ -48,15 +48,15 @@ final class SubmissionInventory {
     private final String name;
     private final SourceTree top;
     private final UploadOrder order;
-    private final UnpackLimit unpacked;
-    private final UnpackLimit scanned;
+    private final UnpackLimit unpackLimit;
+    private final UnpackLimit scanLimit;
     private final Map<ByteBuffer, SourceOutline> outlines;
     private final List<SourceFile> sources = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     private final SortedMap<String, SourceTree> data = new TreeMap<>();
-    private final SortedMap<String, SourceTree> closed = new TreeMap<>();
+    private final SortedMap<String, SourceTree> unopened = new TreeMap<>();
     private final SortedMap<String, Ungradable> problems = new TreeMap<>();
-    private int types;
+    private int typeCount;
     private int outlinedBytes;
 
     /** Lists the files outside archives. {@code uploads} is as in {@link Submission}. */
@@ -64,17 +64,17 @@ final class SubmissionInventory {
         this(name, uploads, new UnpackLimit(name));
     }
 
-    private SubmissionInventory(String name, Map<String, Path> uploads, UnpackLimit unpacked)
+    private SubmissionInventory(String name, Map<String, Path> uploads, UnpackLimit unpackLimit)
             throws IOException, Ungradable {
-        this(name, treeOf(name, uploads, unpacked), unpacked, new HashMap<>());
+        this(name, treeOf(name, uploads, unpackLimit), unpackLimit, new HashMap<>());
     }
 
     /** @param outlines a cache by file content, which the versions of one project share */
-    SubmissionInventory(String name, SourceTree top, UnpackLimit unpacked, Map<ByteBuffer, SourceOutline> outlines)
+    SubmissionInventory(String name, SourceTree top, UnpackLimit unpackLimit, Map<ByteBuffer, SourceOutline> outlines)
             throws IOException, Ungradable {
         this.name = name;
-        this.unpacked = unpacked;
-        this.scanned = new UnpackLimit(name);
+        this.unpackLimit = unpackLimit;
+        this.scanLimit = new UnpackLimit(name);
         this.outlines = outlines;
         this.top = top;
         this.order = new UploadOrder(top);
@@ -90,21 +90,21 @@ final class SubmissionInventory {
     /**
      * Opens archives level by level, but only those that may hold the code to grade. So libraries and old versions
      * beside that code cost no time, and cannot exceed a limit.
-     *
-     * @param isAnswer whether a file is what its author wants graded
      */
-    void openArchives(Predicate<SourceFile> isAnswer) throws IOException, Ungradable {
+    void openArchives(Predicate<SourceFile> isCodeToGrade) throws IOException, Ungradable {
         for (int depth = 1; depth <= DEPTH_MAX + 1; depth++) {
-            List<SourceFile> answers =
-                    sources.stream().filter(isAnswer).limit(Limits.SOURCE_FILES).toList();
+            List<SourceFile> found = sources.stream()
+                    .filter(isCodeToGrade)
+                    .limit(Limits.SOURCE_FILES)
+                    .toList();
             boolean areUploads = depth == 1 && top.holdsUploads();
-            List<String> wanted = closed.keySet().stream()
-                    .filter(path -> areUploads || answers.stream().allMatch(one -> order.isLater(path, one.path())))
+            List<String> wanted = unopened.keySet().stream()
+                    .filter(path -> areUploads || found.stream().allMatch(one -> order.isLater(path, one.path())))
                     // A jar is usually a library, and must not use up the limit before other archives are read.
                     .sorted(Comparator.comparing(path -> path.endsWith(".jar")))
                     .toList();
             for (String path : wanted) {
-                open(path, closed.remove(path), depth);
+                open(path, unopened.remove(path), depth);
             }
         }
     }
@@ -142,7 +142,7 @@ final class SubmissionInventory {
 
     /** The paths of the archives that there was no need to open. */
     Set<String> closed() {
-        return closed.keySet();
+        return unopened.keySet();
     }
 
     /** Why a file or archive cannot be opened, by its path. */
@@ -163,8 +163,8 @@ final class SubmissionInventory {
         }
         SourceTree inner;
         try {
-            byte[] archive = outer.read(path, unpacked.bytesLeft() + 1);
-            inner = new ArchiveTree(name, path, archive, outer instanceof ArchiveTree, unpacked);
+            byte[] archive = outer.read(path, unpackLimit.bytesLeft() + 1);
+            inner = new ArchiveTree(name, path, archive, outer instanceof ArchiveTree, unpackLimit);
         } catch (Ungradable why) {
             problems.put(path, why);
             return;
@@ -173,12 +173,12 @@ final class SubmissionInventory {
     }
 
     private void add(SourceTree tree, int depth) throws IOException, Ungradable {
-        for (String path : withoutTheKitsOwn(tree.files())) {
+        for (String path : withoutKitFiles(tree.files())) {
             if (FileKinds.mayBeData(path)) {
                 data.put(path, tree);
             }
             if (FileKinds.isArchive(path)) {
-                closed.put(path, tree);
+                unopened.put(path, tree);
             } else if (FileKinds.mayBeSource(path)) {
                 scan(tree, path, depth);
             } else {
@@ -196,7 +196,7 @@ final class SubmissionInventory {
             return;
         }
         try {
-            scanned.countBytes(bytes.length);
+            scanLimit.countBytes(bytes.length);
         } catch (UnpackException tooMuch) {
             throw new Ungradable(name, tooMuch);
         }
@@ -206,9 +206,9 @@ final class SubmissionInventory {
             return;
         }
         SourceOutline outline = outline(bytes);
-        types += outline.types().size();
-        if (types > TYPES_MAX) {
-            throw new Ungradable(name, scanned.tooMuch("more than " + TYPES_MAX + " classes"));
+        typeCount += outline.types().size();
+        if (typeCount > TYPES_MAX) {
+            throw new Ungradable(name, scanLimit.tooMuch("more than " + TYPES_MAX + " classes"));
         }
         sources.add(new SourceFile(path, tree, depth, outline));
     }
@@ -216,12 +216,12 @@ final class SubmissionInventory {
     private SourceOutline outline(byte[] bytes) throws Ungradable {
         outlinedBytes += bytes.length;
         if (outlinedBytes > JAVA_BYTES_MAX) {
-            throw new Ungradable(name, scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
+            throw new Ungradable(name, scanLimit.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
         }
         return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> SourceOutline.of(TextFile.decode(bytes)));
     }
 
-    private static List<String> withoutTheKitsOwn(List<String> paths) {
+    private static List<String> withoutKitFiles(List<String> paths) {
         Set<String> folders = new HashSet<>();
         paths.stream()
                 .filter(path -> ("/" + path).contains("/" + KIT_SOURCES))

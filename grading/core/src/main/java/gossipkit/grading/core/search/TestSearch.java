@@ -45,13 +45,13 @@ final class TestSearch {
 
     private static final Pattern INHERITS = Pattern.compile("\\b(extends|implements)\\b");
 
-    /** The test classes of the tasks, which come with the kit, call this package. */
-    private static final String OF_TASKS = "gossipkit.grading.junit.";
+    /** A file that uses this package is a task's test that came with the kit, not the learner's own. */
+    private static final String TASK_TEST_PACKAGE = "gossipkit.grading.junit.";
 
     private static final String CSV_SOURCE = "CsvFileSource";
 
     /** A fake path for the lab's classes, and the prefix of its visible tests. No real path has two slashes. */
-    private static final String OF_LAB = "kit//";
+    private static final String LAB_PATH = "kit//";
 
     /** Matches a class name in a string, as in {@code @MethodSource("bank.Rows#fees")}. */
     private static final Pattern CLASS_IN_STRING = Pattern.compile("(?<!\")\"([\\w.]++)(?=[\\w$]*+#)");
@@ -104,7 +104,7 @@ final class TestSearch {
         for (SourceFile file : withoutCopies(candidates, lab)) {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
-        texts.values().removeIf(text -> text.contains(OF_TASKS));
+        texts.values().removeIf(text -> text.contains(TASK_TEST_PACKAGE));
         SortedMap<String, String> tests = testsAndHelpers(texts, lab, hasOwnData(texts, lab));
         return new SubjectSources(name, lab, tests).withData(dataOf(tests));
     }
@@ -118,22 +118,22 @@ final class TestSearch {
         for (SourceFile file : files.size() > FILES_MAX ? List.<SourceFile>of() : files) {
             texts.put(file.path(), TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES)));
         }
-        texts.values().removeIf(text -> text.contains(OF_TASKS));
+        texts.values().removeIf(text -> text.contains(TASK_TEST_PACKAGE));
         SortedMap<String, String> all = new TreeMap<>(LabKind.of(lab).moved(texts));
-        lab.project().tests(false).forEach((path, text) -> all.put(OF_LAB + path, text));
+        lab.project().tests(false).forEach((path, text) -> all.put(LAB_PATH + path, text));
         TypeIndex<String> types = new TypeIndex<>(lab);
         all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));
-        SubjectPackage.usableByTests(lab).forEach(type -> types.add(OF_LAB, type));
-        additionsTo(lab).forEach(type -> types.add(OF_LAB, type));
+        SubjectPackage.usableByTests(lab).forEach(type -> types.add(LAB_PATH, type));
+        additionsTo(lab).forEach(type -> types.add(LAB_PATH, type));
 
-        Map<String, List<String>> uses = new HashMap<>(Map.of(OF_LAB, List.of()));
+        Map<String, List<String>> uses = new HashMap<>(Map.of(LAB_PATH, List.of()));
         all.forEach((path, text) ->
                 uses.put(path, types.filesUsedBy(CLASS_IN_STRING.matcher(text).replaceAll("$1.class + \""))));
-        Set<String> users = GraphSearch.leadingTo(List.of(OF_LAB), all.keySet(), uses::get);
+        Set<String> users = GraphSearch.leadingTo(List.of(LAB_PATH), all.keySet(), uses::get);
         users.retainAll(texts.keySet());
         Set<String> needed = GraphSearch.from(users, uses::get);
         files.stream()
-                .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(OF_LAB))
+                .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(LAB_PATH))
                 .forEach(file -> foldersOfLab.add(file.folder()));
         return files.stream()
                 .filter(file -> users.isEmpty()
@@ -255,7 +255,7 @@ final class TestSearch {
             chosen.add(new CopyChooser(name, typeOf(copies.get(0)), copies)
                     .preferNoBackup()
                     .preferLatest(inventory.order())
-                    .preferPlain()
+                    .preferCompilable()
                     .prefer(file -> foldersOfLab.contains(file.folder()), "it is beside the tests of another lab")
                     .prefer(file -> ("/" + file.path()).contains("/" + lab + "/"), "it is outside the lab's folder")
                     .choose());
@@ -282,16 +282,16 @@ final class TestSearch {
     private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
         Set<String> tests = new TreeSet<>(texts.keySet());
         tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
-        Map<String, List<String>> parents = new TreeMap<>();
+        Map<String, List<String>> usedByPath = new TreeMap<>();
         texts.forEach((path, text) -> {
             if (!tests.contains(path) && INHERITS.matcher(text).find()) {
-                parents.put(path, types.filesUsedBy(text));
+                usedByPath.put(path, types.filesUsedBy(text));
             }
         });
         boolean grown = true;
         while (grown) {
-            grown = tests.addAll(parents.keySet().stream()
-                    .filter(path -> !Collections.disjoint(parents.get(path), tests))
+            grown = tests.addAll(usedByPath.keySet().stream()
+                    .filter(path -> !Collections.disjoint(usedByPath.get(path), tests))
                     .toList());
         }
         return tests;

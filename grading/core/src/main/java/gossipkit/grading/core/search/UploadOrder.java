@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 final class UploadOrder {
 
     /** What Moodle and browsers ({@code lab (1).zip}) or Canvas ({@code lab-1.zip}) add to a name that is taken. */
-    private static final Pattern NUMBER = Pattern.compile("(?: ?\\((\\d{1,9})\\)|-(\\d{1,9}))$");
+    private static final Pattern COPY_NUMBER = Pattern.compile("(?: ?\\((\\d{1,9})\\)|-(\\d{1,9}))$");
 
-    private static final Pattern ENDINGS = Pattern.compile("(\\.(7z|[a-z][a-z0-9]{0,3})){1,3}$");
+    private static final Pattern EXTENSIONS = Pattern.compile("(\\.(7z|[a-z][a-z0-9]{0,3})){1,3}$");
 
     private static final int NUMBERS_MAX = 4;
 
@@ -34,11 +34,11 @@ final class UploadOrder {
     private record Name(String stem, int[] numbers) {
 
         static Name of(String file) {
-            String stem = ENDINGS.matcher(file.toLowerCase(Locale.ROOT)).replaceFirst("");
+            String stem = EXTENSIONS.matcher(file.toLowerCase(Locale.ROOT)).replaceFirst("");
             Deque<Integer> numbers = new ArrayDeque<>();
-            for (Matcher last = NUMBER.matcher(stem);
+            for (Matcher last = COPY_NUMBER.matcher(stem);
                     numbers.size() < NUMBERS_MAX && last.find();
-                    last = NUMBER.matcher(stem)) {
+                    last = COPY_NUMBER.matcher(stem)) {
                 numbers.push(Integer.valueOf(last.group(last.group(1) == null ? 2 : 1)));
                 stem = stem.substring(0, last.start());
             }
@@ -70,7 +70,7 @@ final class UploadOrder {
         }
         Name name = names.computeIfAbsent(parts.get(index), Name::of);
         Name otherName = names.computeIfAbsent(otherParts.get(index), Name::of);
-        // In a project, "Gate.java" is what its author compiles, and "Gate (1).java" is a stray download.
+        // In a project, "Bank.java" is what its author compiles, and "Bank (1).java" is a stray download.
         boolean inProject = index > 0 || !top.holdsUploads();
         boolean isOriginal =
                 index == otherParts.size() - 1 && FileKinds.isJava(other) && otherName.numbers().length == 0;

@@ -41,7 +41,6 @@ final class UsedFiles {
     private final Set<String> declared = new HashSet<>();
 
     /**
-     * @param helpers the files that may be used
      * @param main the file of the lab's class; copies near it are preferred
      * @param topPackage the package that file names are relative to
      */
@@ -76,7 +75,6 @@ final class UsedFiles {
         return texts;
     }
 
-    /** Where each file is in the submission. */
     List<String> paths() {
         return files.values().stream().map(SourceFile::path).toList();
     }
@@ -86,12 +84,10 @@ final class UsedFiles {
         return passedOver;
     }
 
-    /** The names of the files that are in an old encoding. */
     List<String> notUtf8() {
         return notUtf8;
     }
 
-    /** A hash of the names and the code of all these files. */
     String codeHash() {
         Sha256 hash = new Sha256();
         files.forEach((name, file) -> hash.addPart(name).addPart(file.codeHash()));
@@ -128,7 +124,7 @@ final class UsedFiles {
     private boolean isNamesake(String type, TypeReferences references) {
         String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
         return !references.qualified().contains(type)
-                && helpers.declaring(type).stream().noneMatch(helper -> isInPlace(helper, main))
+                && helpers.declaring(type).stream().noneMatch(helper -> isInPackageFolder(helper, main))
                 && Stream.concat(
                                 Stream.of("java.lang"),
                                 references.importedPackages().stream().limit(IMPORTS_MAX))
@@ -138,7 +134,7 @@ final class UsedFiles {
                                         != null);
     }
 
-    private static boolean isInPlace(SourceFile file, SourceFile main) {
+    private static boolean isInPackageFolder(SourceFile file, SourceFile main) {
         return file.folder().equals(main.folder() + subfolder(file, main));
     }
 
@@ -148,7 +144,7 @@ final class UsedFiles {
         SourceFile chosen = preferNear(copies, main)
                 .preferNoBackup()
                 .preferLatest(order)
-                .preferPlain()
+                .preferCompilable()
                 .choose();
         passedOver.putAll(copies.passedOver());
         return chosen;
@@ -157,7 +153,7 @@ final class UsedFiles {
     /** Among several versions of a project, prefers the copy that lies closest to the graded main file. */
     static CopyChooser preferNear(CopyChooser copies, SourceFile main) {
         String reason = "the copy near " + main.path() + " counts";
-        return copies.prefer(file -> isInPlace(file, main), reason)
+        return copies.prefer(file -> isInPackageFolder(file, main), reason)
                 .preferLeast(file -> -commonFolders(file, main), reason);
     }
 

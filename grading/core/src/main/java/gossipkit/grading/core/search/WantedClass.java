@@ -29,7 +29,7 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
         return labs.stream().map(lab -> of(lab, lab.exercise())).toList();
     }
 
-    /** This class, for learners who were also given that text as a starter. */
+    /** A copy that also counts a file with that code as the starter. */
     WantedClass withStarter(String text) {
         String code = SourceOutline.of(text).codeHash();
         return new WantedClass(lab, name, isStarter.or(file -> file.codeHash().equals(code)));
@@ -39,7 +39,6 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
         return name + ".java";
     }
 
-    /** Whether the file declares the class, or is named after it. */
     boolean mayBeIn(SourceFile file) {
         return file.declares(name) || UploadOrder.isNamedAfter(file.name(), name);
     }

@@ -10,23 +10,20 @@ import java.util.stream.Stream;
 /**
  * The tests of an imported lab, compiled against one submission and ready to run.
  *
- * @param visible what visible checks run with
- * @param all what hidden checks run with, if the lab has hidden sources
+ * @param visible the classes for visible checks
+ * @param all the classes for hidden checks, if the lab has hidden sources
  */
 public record CompiledChecks(Classes visible, Optional<Classes> all) {
 
-    /** For a lab whose checks are compiled once. */
+    /** For a lab whose checks are not compiled against each submission. */
     public static final CompiledChecks NONE = new CompiledChecks(new Classes(Map.of(), Map.of()), Optional.empty());
 
     /**
-     * The result of one compilation.
-     *
      * @param files class files by binary name
      * @param removed why a type or member is missing, by its full name with dots between all parts
      */
     public record Classes(Map<String, byte[]> files, Map<String, String> removed) {}
 
-    /** What a hidden or a visible check runs with. */
     public Classes of(boolean hidden) {
         return hidden ? all.orElse(visible) : visible;
     }

@@ -11,7 +11,7 @@ public final class HangCounter {
     /** After this many hangs that failed a check, the rest of the task does not run. */
     public static final int MAX = 3;
 
-    /** This many further hangs are excused: they happened in runs that passed, since another task was to blame. */
+    /** Up to this many hangs do not count: those in runs that passed, because another task caused the hang. */
     public static final int EXCUSED_MAX = 20;
 
     private final Set<Method> returned = ConcurrentHashMap.newKeySet();

@@ -16,9 +16,8 @@ import java.util.Map;
  *
  * @param sources the folder of the code that learners write
  * @param tests the folder of the visible tests and of the learners' own
- * @param java the lab's Java release
  * @param given the files that an update replaces or removes
- * @param followsStarter whether a named starter keeps its folders even without a build file; false up to release 1.5.0
+ * @param followsStarter whether the starter's folders are kept even without a build file; false up to release 1.5.0
  */
 public record ProjectPlace(
         String folder, String sources, String tests, int java, List<String> given, boolean followsStarter) {

@@ -60,25 +60,23 @@ public record SourceOutline(
                 FIRST_WORDS.contains(JavaLexer.at(tokens, 0)));
     }
 
-    /** The full name of a type in this file's package. */
     public String qualified(String type) {
         return ClassFiles.qualified(packageName, type);
     }
 
-    /** The full names of its top-level types. */
     public List<String> qualifiedTypes() {
         return types.stream().map(this::qualified).toList();
     }
 
     /** Its package as a folder, relative to the base package if it is below that. */
     public String folderFrom(String base) {
-        String own = qualified("");
+        String ownPrefix = qualified("");
         String prefix = ClassFiles.qualified(base, "");
         if (base.isEmpty()) {
             // A file without a package will be compiled in the package of its lab.
-            own = own.replaceFirst("^gossipkit\\.exercise\\.\\w+\\.", "");
+            ownPrefix = ownPrefix.replaceFirst("^gossipkit\\.exercise\\.\\w+\\.", "");
         }
-        return (own.startsWith(prefix) ? own.substring(prefix.length()) : own).replace('.', '/');
+        return (ownPrefix.startsWith(prefix) ? ownPrefix.substring(prefix.length()) : ownPrefix).replace('.', '/');
     }
 
     /** The file name that javac expects, given the name under which the learner saved the file. */

@@ -7,7 +7,6 @@ package gossipkit.grading.core.submission;
  */
 public record SubjectOrigin(SubjectSources sources, CompiledSubject compiled, Loader loader) {
 
-    /** Makes compiled classes ready to run. */
     @FunctionalInterface
     public interface Loader {
 

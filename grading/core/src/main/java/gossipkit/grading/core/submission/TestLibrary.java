@@ -55,10 +55,10 @@ public enum TestLibrary {
                     : List.of(PLATFORM, ASSERTJ);
 
     /** The kit bundles these packages completely. A lab must bring any extensions of AssertJ and jqwik itself. */
-    private static final String OF_KIT = "org/(junit|hamcrest)|com/google/common/truth";
+    private static final String KIT_PACKAGES = "org/(junit|hamcrest)|com/google/common/truth";
 
-    private static final Pattern IMPORTED = Pattern.compile(
-            "(" + OF_KIT
+    private static final Pattern TEST_IMPORT = Pattern.compile(
+            "(" + KIT_PACKAGES
                     + "|junit/(framework|extensions|runner|textui)|org/(assertj|mockito)|net/jqwik|de/tum/in/test)(/[\\w/*]+)?|junit/\\*");
     private static final Pattern PACKAGES = Pattern.compile(
             "(org.(junit|hamcrest|assertj|mockito|objenesis|opentest4j|apiguardian|objectweb)|net.(jqwik|bytebuddy)"
@@ -68,7 +68,7 @@ public enum TestLibrary {
             JUNIT_4, "[>'\"]junit[<:'\"]|vintage|hamcrest|google.truth|spring-boot-starter-test",
             TRUTH, "google.truth");
     private static final Pattern BUNDLED = Pattern.compile(
-            "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
+            "(" + KIT_PACKAGES + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
 
     /**
      * The Maven group of each artifact that a pom must name; the other jars are transitive. The JUnit Platform is named
@@ -86,17 +86,21 @@ public enum TestLibrary {
             "hamcrest", "org.hamcrest",
             "truth", "com.google.truth");
 
-    private final Pattern users;
+    private final Pattern neededByPattern;
     private final List<String> classOfEachJar;
 
+    /**
+     * @param neededBy patterns of package paths: code that mentions one needs this library
+     * @param classOfEachJar the name of one class in each of its jars, by which the jar is found
+     */
     TestLibrary(List<String> neededBy, String... classOfEachJar) {
-        this.users = Pattern.compile(String.join("|", neededBy));
+        this.neededByPattern = Pattern.compile(String.join("|", neededBy));
         this.classOfEachJar = List.of(classOfEachJar);
     }
 
-    /** Whether a name such as {@code org.junit.*} is of a test library: one of these, Mockito or Ares. */
+    /** Whether a name such as {@code org.junit.*} is of a test library: one of these, Mockito or TUM's Ares. */
     public static boolean isTestImport(String qualifiedName) {
-        return IMPORTED.matcher(qualifiedName.replace('.', '/')).matches();
+        return TEST_IMPORT.matcher(qualifiedName.replace('.', '/')).matches();
     }
 
     /** Whether the kit's own test libraries replace that entry of a jar. */
@@ -142,12 +146,11 @@ public enum TestLibrary {
                 .toList();
     }
 
-    /** The names of the libraries that those sources or class files mention. */
     public static List<String> usedBy(List<byte[]> files) {
         return Stream.of(values())
                 .filter(library -> files.stream()
                         .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replace('.', '/'))
-                        .anyMatch(library.users.asPredicate()))
+                        .anyMatch(library.neededByPattern.asPredicate()))
                 .map(TestLibrary::name)
                 .toList();
     }

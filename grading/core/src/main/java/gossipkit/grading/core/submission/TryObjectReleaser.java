@@ -3,7 +3,10 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.GraderFault;
 import java.lang.reflect.InvocationHandler;
 
-/** Frees the objects of a property's earlier tries. Otherwise even correct code could run out of memory in 1,000 tries. */
+/**
+ * Frees the subject's objects from a property's earlier tries (runs with one generated input each). Otherwise even
+ * correct code could run out of memory in 1,000 tries.
+ */
 public final class TryObjectReleaser {
 
     private static final int OBJECTS_KEPT = 50;
@@ -12,7 +15,7 @@ public final class TryObjectReleaser {
     private int currentTry;
     private int tryOfLastObject;
     private int firstKeptTry;
-    private int kept;
+    private int keptCount;
     private boolean freedTooEarly;
 
     public TryObjectReleaser(LoadedSubject subject) {
@@ -24,15 +27,15 @@ public final class TryObjectReleaser {
         currentTry++;
     }
 
-    /** Call this before each constructor. */
+    /** Call this before each constructor. At the start of a try, it frees all objects if there are too many. */
     public void makeRoom() {
-        if (kept >= OBJECTS_KEPT && currentTry > tryOfLastObject) {
+        if (keptCount >= OBJECTS_KEPT && currentTry > tryOfLastObject) {
             subject.endRun();
             firstKeptTry = currentTry;
-            kept = 0;
+            keptCount = 0;
         }
         tryOfLastObject = currentTry;
-        kept++;
+        keptCount++;
     }
 
     /** Whether the property has called a freed object, so that its result means nothing. */
@@ -42,9 +45,9 @@ public final class TryObjectReleaser {
 
     /** Wraps a new object so that a call throws once the object is freed. A run without a sandbox thus behaves the same. */
     public InvocationHandler watch(InvocationHandler object) {
-        int ownTry = currentTry;
+        int tryOfCreation = currentTry;
         return (proxy, method, arguments) -> {
-            if (ownTry < firstKeptTry) {
+            if (tryOfCreation < firstKeptTry) {
                 freedTooEarly = true;
                 throw new GraderFault("a check has called an object that was freed");
             }

@@ -13,11 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * An index from top-level types to the files that declare them, used to find the files that a source depends on.
- *
- * @param <F> the type that identifies a file
- */
+/** An index from top-level types to the files that declare them, used to find the files that a source depends on. */
 public final class TypeIndex<F> {
 
     private final Map<String, List<F>> files = new HashMap<>();
@@ -32,7 +28,6 @@ public final class TypeIndex<F> {
         Set.copyOf(outline.qualifiedTypes()).forEach(type -> add(file, type));
     }
 
-    /** Adds one type, by its full name. */
     public void add(F file, String type) {
         files.computeIfAbsent(type, first -> new ArrayList<>()).add(file);
         typesByPackage
@@ -40,12 +35,10 @@ public final class TypeIndex<F> {
                 .put(ClassFiles.simpleName(type), type);
     }
 
-    /** The files that declare the type with that full name. */
     public List<F> declaring(String type) {
         return files.getOrDefault(type, List.of());
     }
 
-    /** The files that declare a type which that source uses. */
     public List<F> filesUsedBy(String source) {
         return filesUsedBy(source, new SourceScanCache());
     }
@@ -66,16 +59,16 @@ public final class TypeIndex<F> {
         Set<String> names = references.simple();
         SortedSet<String> used = new TreeSet<>(references.qualified());
         used.removeIf(name -> !files.containsKey(name));
-        used.addAll(named(ownPackage, names));
+        used.addAll(typesNamed(ownPackage, names));
         if (ownPackage.isEmpty()) {
             // The file will be compiled in the package of its lab, where its other helpers may be.
             Set<String> missing = new TreeSet<>(names);
             missing.removeAll(used);
-            used.addAll(named(SubjectPackage.ofLearners(lab), missing));
+            used.addAll(typesNamed(SubjectPackage.ofLearners(lab), missing));
         }
         for (String imported : references.importedPackages()) {
             if (!imported.equals(ownPackage) && typesByPackage.containsKey(imported)) {
-                List<String> named = named(imported, names);
+                List<String> named = typesNamed(imported, names);
                 // To javac, the import of a package without any type is an error.
                 String any = typesByPackage.get(imported).firstEntry().getValue();
                 used.addAll(named.isEmpty() ? List.of(any) : named);
@@ -84,7 +77,7 @@ public final class TypeIndex<F> {
         return used;
     }
 
-    private List<String> named(String packageName, Set<String> names) {
+    private List<String> typesNamed(String packageName, Set<String> names) {
         return typesByPackage.getOrDefault(packageName, new TreeMap<>()).entrySet().stream()
                 .filter(type -> names.contains(type.getKey()))
                 .map(Map.Entry::getValue)

@@ -69,7 +69,6 @@ public final class TypeReferences {
         return importedPackages;
     }
 
-    /** Whether the file has a single-type import with that simple name. */
     public boolean importsType(String name) {
         return importedTypes.contains(name);
     }
@@ -79,7 +78,7 @@ public final class TypeReferences {
         return mayDeclareTests;
     }
 
-    /** Returns how many tokens it has read. */
+    /** Reads the brace, import, declaration or name at the index. Returns how many tokens that took. */
     private int read(int index) {
         String token = tokens.get(index);
         if (token.equals("{") && ++depth <= DEPTH_MAX) {
@@ -114,6 +113,7 @@ public final class TypeReferences {
             scopes.getLast().declared().add(name.get(name.size() - 1));
             importedTypes.add(name.get(name.size() - 1));
         }
+        // A name of n parts has 2n - 1 tokens, with its dots.
         return start - index + Math.max(0, 2 * name.size() - 1);
     }
 

@@ -11,12 +11,11 @@ import java.util.Optional;
  * @param test its class and method; empty if it is not a test
  * @param file the source file, without any folder
  * @param line where the cause is; 0 if that is not known
- * @param cause the verdict if nothing else can be graded
+ * @param cause the submission's verdict if nothing else in it can be graded
  * @param reason why, and what to write instead
  */
 public record UngradedCode(Optional<String> test, String file, int line, Verdict cause, String reason) {
 
-    /** The order in the sources: by file, then by line. */
     public static final Comparator<UngradedCode> ORDER = Comparator.comparing(UngradedCode::file)
             .thenComparingInt(UngradedCode::line)
             .thenComparing(one -> one.test().orElse(""));
@@ -30,17 +29,15 @@ public record UngradedCode(Optional<String> test, String file, int line, Verdict
         reason = Harmless.line(reason.replaceAll("\\s+", " "), REASON_CHARS_MAX);
     }
 
-    /** The file and line, such as {@code GateTest.java:17}. */
+    /** The file and line, such as {@code BankTest.java:17}. */
     public String place() {
         return line > 0 ? file + ":" + line : file;
     }
 
-    /** The name of the test, or the place of other code. */
     public String testOrPlace() {
         return test.orElse(place());
     }
 
-    /** Its place, and the test if it is one. */
     public String title() {
         return place() + test.map(", test "::concat).orElse("");
     }

@@ -15,10 +15,10 @@ import java.util.function.Predicate;
  */
 public final class CoverageSpectrum {
 
-    /** A line's best probe counts most, and its others decide between lines that are close. */
+    /** A line scores the sum of its probes' scores to this power, so that its best probe counts most. */
     private static final int BEST_PROBE_POWER = 4;
 
-    private static final Comparator<Place> IN_THE_SOURCE =
+    private static final Comparator<Place> SOURCE_ORDER =
             Comparator.comparing(Place::file).thenComparingInt(Place::line);
 
     private final List<Place> places;
@@ -37,7 +37,6 @@ public final class CoverageSpectrum {
         addFailing(shown, true);
     }
 
-    /** Adds the coverage of another failing run. */
     public void addFailing(BitSet probes, boolean hasSameCause) {
         failing.add(probes);
         if (hasSameCause) {
@@ -45,14 +44,13 @@ public final class CoverageSpectrum {
         }
     }
 
-    /** Adds the coverage of a passing run of the check. */
     public void addPassing(String check, BitSet probes) {
         passingByCheck.computeIfAbsent(check, any -> new ArrayList<>()).add(probes);
     }
 
     /** The candidates that the shown run executes, the best guess first. */
     public List<Place> rank(Predicate<Place> candidates) {
-        Map<Place, Double> scores = new TreeMap<>(IN_THE_SOURCE);
+        Map<Place, Double> scores = new TreeMap<>(SOURCE_ORDER);
         for (int probe = 0; probe < places.size(); probe++) {
             if (shown.get(probe) && candidates.test(places.get(probe))) {
                 scores.merge(places.get(probe), StrictMath.pow(score(probe), BEST_PROBE_POWER), Double::sum);
@@ -68,18 +66,18 @@ public final class CoverageSpectrum {
      * runs of one check are alike, so together they count as one.
      */
     private double score(int probe) {
-        double failed = share(failing, probe) * failing.size();
+        double failed = shareReaching(failing, probe) * failing.size();
         double passed = 0;
         for (List<BitSet> runs : passingByCheck.values()) {
-            passed += share(runs, probe);
+            passed += shareReaching(runs, probe);
         }
-        double recall = StrictMath.pow(share(sameCause, probe), 2) * share(failing, probe);
+        double recall = StrictMath.pow(shareReaching(sameCause, probe), 2) * shareReaching(failing, probe);
         double precision = failed / (failed + passed);
         double specificity = 1 - passed / (passingByCheck.size() + 1);
         return recall * precision * specificity;
     }
 
-    private static double share(List<BitSet> runs, int probe) {
+    private static double shareReaching(List<BitSet> runs, int probe) {
         return (double) runs.stream().filter(run -> run.get(probe)).count() / runs.size();
     }
 }

@@ -25,13 +25,13 @@ final class MethodProbes {
     private static final String TWO_OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
 
     private final InsnList code;
-    private final IntBinaryOperator numbers;
+    private final IntBinaryOperator probeAllocator;
     private int line;
 
-    /** @param numbers allocates probes: it takes a line and a count, and returns the number of the first new probe */
-    MethodProbes(InsnList code, IntBinaryOperator numbers) {
+    /** @param probeAllocator takes a line and a count, and returns the number of the first new probe */
+    MethodProbes(InsnList code, IntBinaryOperator probeAllocator) {
         this.code = code;
-        this.numbers = numbers;
+        this.probeAllocator = probeAllocator;
     }
 
     void insert() {
@@ -45,16 +45,16 @@ final class MethodProbes {
                     probeLine(instruction);
                     beginsLine = false;
                 }
-                comparison(instruction.getOpcode()).ifPresent(probe -> code.insertBefore(instruction, probe));
+                comparisonProbe(instruction.getOpcode()).ifPresent(probe -> code.insertBefore(instruction, probe));
                 if (instruction instanceof MethodInsnNode call) {
-                    result(Type.getReturnType(call.desc)).ifPresent(probe -> code.insert(call, probe));
+                    resultProbe(Type.getReturnType(call.desc)).ifPresent(probe -> code.insert(call, probe));
                 }
             }
         }
     }
 
     private void probeLine(AbstractInsnNode first) {
-        InsnList probe = call("reach", "(I)V", 1);
+        InsnList probe = coverageCall("reach", "(I)V", 1);
         // A frame names an object under construction by the label before its NEW: nothing may come between them.
         if (first.getOpcode() == Opcodes.NEW) {
             code.insert(first, probe);
@@ -63,7 +63,7 @@ final class MethodProbes {
         }
     }
 
-    private Optional<InsnList> comparison(int opcode) {
+    private Optional<InsnList> comparisonProbe(int opcode) {
         if (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IFLE) {
             return observe(TWO_INTS, Opcodes.DUP, Opcodes.ICONST_0);
         }
@@ -77,7 +77,7 @@ final class MethodProbes {
         };
     }
 
-    private Optional<InsnList> result(Type type) {
+    private Optional<InsnList> resultProbe(Type type) {
         return switch (type.getSort()) {
             case Type.BOOLEAN, Type.BYTE, Type.SHORT, Type.INT -> observe(TWO_INTS, Opcodes.DUP, Opcodes.ICONST_0);
             case Type.LONG -> observe("(JI)V", Opcodes.DUP2);
@@ -86,18 +86,19 @@ final class MethodProbes {
         };
     }
 
+    /** A probe that reports values. The opcodes in {@code operands} push copies of them, or constants to compare. */
     private Optional<InsnList> observe(String descriptor, int... operands) {
         InsnList probe = new InsnList();
         for (int opcode : operands) {
             probe.add(new InsnNode(opcode));
         }
-        probe.add(call("observe", descriptor, Coverage.OUTCOMES));
+        probe.add(coverageCall("observe", descriptor, Coverage.OUTCOMES));
         return Optional.of(probe);
     }
 
-    private InsnList call(String method, String descriptor, int probes) {
+    private InsnList coverageCall(String method, String descriptor, int probes) {
         InsnList call = new InsnList();
-        call.add(new IntInsnNode(Opcodes.SIPUSH, numbers.applyAsInt(line, probes)));
+        call.add(new IntInsnNode(Opcodes.SIPUSH, probeAllocator.applyAsInt(line, probes)));
         call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, COVERAGE, method, descriptor));
         return call;
     }

@@ -18,7 +18,6 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * A copy of a subject with probes: inserted calls that record in {@link Coverage} which code a run executes.
  *
- * @param subject the classes with probes in them
  * @param places the line of each probe, by its number
  * @param methods the method of each of these lines, such as {@code Memory.add()}
  */
@@ -26,7 +25,7 @@ public record ProbedSubject(CompiledSubject subject, List<Place> places, Map<Pla
 
     /**
      * @param files the names of the subject's source files; classes from anywhere else get no probes
-     * @return empty if the subject is too large for that
+     * @return empty if the subject is too large for probes
      */
     public static Optional<ProbedSubject> in(CompiledSubject compiled, Set<String> files) {
         List<Place> places = new ArrayList<>();

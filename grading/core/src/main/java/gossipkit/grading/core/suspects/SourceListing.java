@@ -19,7 +19,6 @@ public final class SourceListing {
 
     private final Map<String, List<String>> files = new HashMap<>();
 
-    /** @param sources the text of each file, by its name */
     public SourceListing(Map<String, String> sources) {
         sources.forEach((file, text) -> files.put(file, text.lines().toList()));
     }

@@ -44,7 +44,7 @@ class PsCpuTimeSourceTest {
 
         try (ChildProcess child = new ChildProcess(endless, Duration.ofDays(1), Duration.ofMillis(100), source)) {
             assertThatThrownBy(child::receive).isInstanceOf(IOException.class);
-            assertThat(child.wasTooCostly()).isTrue();
+            assertThat(child.wasOverBudget()).isTrue();
         }
     }
 }

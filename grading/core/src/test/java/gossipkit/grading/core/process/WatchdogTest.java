@@ -77,7 +77,7 @@ class WatchdogTest {
         try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(ended(process)).isTrue();
-            assertThat(watchdog.hasBitten()).isTrue();
+            assertThat(watchdog.hasTimedOut()).isTrue();
         }
     }
 
@@ -87,7 +87,7 @@ class WatchdogTest {
         try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(ended(process)).isTrue();
-            assertThat(watchdog.hasBitten()).isTrue();
+            assertThat(watchdog.hasTimedOut()).isTrue();
         }
     }
 
@@ -110,7 +110,7 @@ class WatchdogTest {
         try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(process.getInputStream().readAllBytes()).isEmpty();
-            assertThat(watchdog.hasBitten()).isTrue();
+            assertThat(watchdog.hasTimedOut()).isTrue();
         }
     }
 
@@ -126,7 +126,7 @@ class WatchdogTest {
             watchdog.exchangeBegins();
             assertThat(ended(slow)).isTrue();
             assertThat(System.nanoTime() - start).isGreaterThan(LIMIT.toNanos());
-            assertThat(watchdog.hasBitten()).isFalse();
+            assertThat(watchdog.hasTimedOut()).isFalse();
             assertThat(slow.exitValue()).isZero();
         }
     }
@@ -136,8 +136,8 @@ class WatchdogTest {
         Process process = shell(ENDLESS);
         try (Watchdog watchdog = watch(process, LONG, LIMIT)) {
             assertThat(ended(process)).isTrue();
-            assertThat(watchdog.hasBitten()).isFalse();
-            assertThat(watchdog.sawLifeSpent()).isTrue();
+            assertThat(watchdog.hasTimedOut()).isFalse();
+            assertThat(watchdog.sawBudgetSpent()).isTrue();
         }
     }
 
@@ -148,7 +148,7 @@ class WatchdogTest {
         try (Watchdog watchdog = new Watchdog(process, Duration.ofMinutes(1), LONG, new ProcFs(), time)) {
             watchdog.exchangeBegins();
             CompletableFuture.anyOf(time.resumed(), process.onExit()).join();
-            assertThat(watchdog.hasBitten()).isFalse();
+            assertThat(watchdog.hasTimedOut()).isFalse();
         }
     }
 
@@ -160,7 +160,7 @@ class WatchdogTest {
             watchdog.exchangeBegins();
             watchdog.exchangeEnds();
             assertThat(ended(process)).isTrue();
-            assertThat(watchdog.hasBitten()).isFalse();
+            assertThat(watchdog.hasTimedOut()).isFalse();
         }
     }
 

@@ -375,9 +375,11 @@ class SubjectFinderTest {
         write("alice/GossipProtocol.java", PROTOCOL);
         write("bob/VersionedRegister.java", "class VersionedRegister {}");
 
-        assertThat(finder.parse(folder.resolve("alice").toString()).atHome()).isEqualTo("exercise");
-        assertThat(finder.parse(folder.resolve("bob").toString()).atHome()).isEqualTo("versions");
-        assertThat(finder.parse("solution:versions").atHome()).isEqualTo("solution:versions");
+        assertThat(finder.parse(folder.resolve("alice").toString()).localArgument())
+                .isEqualTo("exercise");
+        assertThat(finder.parse(folder.resolve("bob").toString()).localArgument())
+                .isEqualTo("versions");
+        assertThat(finder.parse("solution:versions").localArgument()).isEqualTo("solution:versions");
     }
 
     @Test

@@ -21,13 +21,13 @@ final class AuthorMatcher {
     private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
 
     /** If this many ids in a download disagree with the roster, the two use different kinds of id. */
-    private static final int OTHER_NUMBERS_MIN = 3;
+    private static final int MISMATCHES_MIN = 3;
 
     /** An id with at least this many digits does not match by chance. */
     private static final int DISTINCTIVE_DIGITS_MIN = 5;
 
     private final Roster roster;
-    private final Set<String> shared;
+    private final Set<String> sharedWords;
     private final Numbering numbering;
 
     /** How the numbers in the names of downloads relate to the ids of the roster. */
@@ -39,29 +39,29 @@ final class AuthorMatcher {
 
     AuthorMatcher(Roster roster, List<Submission> all) {
         this.roster = roster;
-        this.shared =
+        this.sharedWords =
                 NamePartMatcher.sharedBy(all.stream().map(Submission::name).toList());
         this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
     }
 
-    /** A plain roster may have the platform's numbers, or student numbers. Learners with unique names show which. */
+    /** A hand-made roster may have platform ids or student numbers. Learners with unique names show which. */
     private Numbering numberingOf(List<Submission> all) {
-        int fitting = 0;
-        int others = 0;
+        int matching = 0;
+        int mismatches = 0;
         for (Submission download : all) {
-            List<Learner> named = roster.withDownloadName(DownloadName.learnerOf(download));
-            if (download.learnerId().isPresent() && named.size() == 1) {
-                if (roster.withId(download.learnerId().get()).contains(named.get(0))) {
-                    fitting++;
+            List<Learner> byName = roster.withDownloadName(DownloadName.learnerOf(download));
+            if (download.learnerId().isPresent() && byName.size() == 1) {
+                if (roster.withId(download.learnerId().get()).contains(byName.get(0))) {
+                    matching++;
                 } else {
-                    others++;
+                    mismatches++;
                 }
             }
         }
-        if (fitting > Math.max(1, others)) {
+        if (matching > Math.max(1, mismatches)) {
             return Numbering.SAME;
         }
-        return others >= OTHER_NUMBERS_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
+        return mismatches >= MISMATCHES_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
     }
 
     /** Finds the authors of a submission. If they are in doubt, the match also says what to do. */
@@ -74,7 +74,7 @@ final class AuthorMatcher {
         String author = download.map(DownloadName::learner).orElse(name);
         return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
                 .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
-                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, shared), renaming()));
+                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, sharedWords), renamingAdvice()));
     }
 
     /** Matches the name and id from a platform's download to a learner or a team. */
@@ -85,63 +85,64 @@ final class AuthorMatcher {
             boolean mayBeTeam = roster.teams().isEmpty()
                     && roster.withDownloadName(name).isEmpty()
                     && !MoodleWorksheet.isHiddenName(name);
-            return withAdvice(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
+            return withAdvice(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renamingAdvice());
         }
         // A team's number may equal a learner's id by chance.
         NameMatch team = (person.isSure() ? person : NameMatch.of(List.of())).orTeam(teams);
         if (team.isSure()
                 && roster.is(RosterFormat::numbersTeamsByMember)
-                && NameMatch.common(team.learners(), owners(id)).isEmpty()) {
+                && NameMatch.common(team.learners(), learnersWithId(id)).isEmpty()) {
             return NameMatch.unclear(
-                    NameMatch.union(team.learners(), owners(id)),
+                    NameMatch.union(team.learners(), learnersWithId(id)),
                     "has the name of a team, but its id is not that of a member: correct the teams");
         }
         return withAdvice(team, "give each team a name of its own");
     }
 
+    /** Matches one learner. Name and id must agree if the roster has the platform's ids; otherwise the name leads. */
     private NameMatch ofPerson(String name, String id) {
-        List<Learner> named = roster.withDownloadName(name);
-        List<Learner> owners = owners(id);
+        List<Learner> byName = roster.withDownloadName(name);
+        List<Learner> idOwners = learnersWithId(id);
         if (numbering != Numbering.SAME) {
             if (id.length() >= DISTINCTIVE_DIGITS_MIN
-                    && !NameMatch.common(named, owners).isEmpty()) {
-                return NameMatch.of(NameMatch.common(named, owners));
+                    && !NameMatch.common(byName, idOwners).isEmpty()) {
+                return NameMatch.of(NameMatch.common(byName, idOwners));
             }
             boolean contradicts = numbering == Numbering.UNKNOWN
-                    && !named.isEmpty()
-                    && !owners.isEmpty()
-                    && NameMatch.common(named, owners).isEmpty();
-            return contradicts ? NameMatch.contradiction(named, owners) : NameMatch.of(named);
+                    && !byName.isEmpty()
+                    && !idOwners.isEmpty()
+                    && NameMatch.common(byName, idOwners).isEmpty();
+            return contradicts ? NameMatch.contradiction(byName, idOwners) : NameMatch.of(byName);
         }
         boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && MoodleWorksheet.isHiddenName(name);
-        List<Learner> agreeing = owners.stream()
-                .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
+        List<Learner> agreeing = idOwners.stream()
+                .filter(owner -> hidden || byName.contains(owner) || byName.isEmpty() && owner.answersTo(name))
                 .toList();
-        if (!agreeing.isEmpty() || owners.isEmpty() && named.isEmpty()) {
+        if (!agreeing.isEmpty() || idOwners.isEmpty() && byName.isEmpty()) {
             return NameMatch.of(agreeing);
         }
-        return disagreement(named, owners);
+        return disagreement(byName, idOwners);
     }
 
-    private NameMatch disagreement(List<Learner> named, List<Learner> owners) {
-        if (!named.isEmpty()) {
-            return NameMatch.contradiction(named, owners);
+    private NameMatch disagreement(List<Learner> byName, List<Learner> idOwners) {
+        if (!byName.isEmpty()) {
+            return NameMatch.contradiction(byName, idOwners);
         }
-        Learner owner = owners.get(0);
+        Learner owner = idOwners.get(0);
         return NameMatch.unclear(
-                owners,
+                idOwners,
                 "has the id of " + roster.labelOf(owner)
                         + (owner.named() ? ", but another name" : ", but the roster has no name to confirm it"));
     }
 
     /** The learners to whom the platform may have given that number. */
-    private List<Learner> owners(String id) {
+    private List<Learner> learnersWithId(String id) {
         return roster.withId(id).stream()
                 .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))
                 .toList();
     }
 
-    private String renaming() {
+    private String renamingAdvice() {
         return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
     }
 

@@ -34,7 +34,6 @@ public record HandInReceipt(
                 last, names.stream().anyMatch(name -> name.attempt().late()), note, Optional.of(REMOVE_ATTEMPTS));
     }
 
-    /** For a submission whose time is unknown, with the reason. */
     public static HandInReceipt undated(String note) {
         return new HandInReceipt(Optional.empty(), false, Optional.of(note), Optional.of(HandInTracker.ENTER_DAYS));
     }
@@ -45,10 +44,10 @@ public record HandInReceipt(
     }
 
     /** @param hasTypedDays whether the instructor has said how late the submission is */
-    List<Notice> notices(Optional<String> counted, boolean hasTypedDays) {
+    List<Notice> notices(Optional<String> countedLateness, boolean hasTypedDays) {
         List<Notice> all = new ArrayList<>();
         if (late) {
-            all.add(Notice.late("late" + counted.orElse(", which costs nothing without days in --adjust")));
+            all.add(Notice.late("late" + countedLateness.orElse(", which costs nothing without days in --adjust")));
         }
         if (note.isPresent() && remedy.isPresent() && (time.isPresent() || !hasTypedDays)) {
             all.add(new Notice(Notice.Kind.VERSION, note.get(), remedy.get()));

@@ -49,24 +49,24 @@ final class HandInRecord {
         }
     }
 
-    /** Records a hand-in, unless it contradicts an earlier one. So a warning repeats until its cause is gone. */
+    /** Records a hand-in, or returns a doubt if it contradicts an earlier one. Each batch then repeats the doubt. */
     Optional<Doubt> add(Learner learner, LocalDateTime time, String hash) {
         HandIn now = new HandIn(NormalizedWords.key(learner.key()), graded, time, hash);
         if (hash.equals(GradedCodeHasher.NONE) || all.contains(now)) {
             return Optional.empty();
         }
-        List<HandIn> own = handInsOf(learner);
+        List<HandIn> earlier = handInsOf(learner);
         String advice =
                 "download the submissions and the worksheet again. To accept both as they are, delete the lines of learner "
                         + now.learner + " in " + FILE;
-        for (HandIn before : own) {
+        for (HandIn before : earlier) {
             if (before.hash.equals(hash)) {
                 String text = "the hand-in time has changed from " + PlatformDate.text(before.time) + " to "
                         + PlatformDate.text(time) + ", but the code has not, so the earlier time counts";
                 return Optional.of(new Doubt(time.isBefore(before.time) ? time : before.time, text, advice));
             }
         }
-        if (own.stream().anyMatch(before -> before.time.equals(time))) {
+        if (earlier.stream().anyMatch(before -> before.time.equals(time))) {
             return Optional.of(new Doubt(time, "the code has changed, but its hand-in time has not", advice));
         }
         all.add(now);

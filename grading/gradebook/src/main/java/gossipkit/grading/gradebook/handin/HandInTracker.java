@@ -41,11 +41,11 @@ public final class HandInTracker {
     public static final String OR_CONFIRM_DAYS = ". To keep the graded code, set days in --adjust";
 
     private final Roster roster;
-    private final SubmissionAuthors attribution;
+    private final SubmissionAuthors authors;
     private final Adjustments adjustments;
     private final LatePolicy policy;
     private final Map<String, HandInReceipt> receipts = new HashMap<>();
-    private final Map<Learner, List<Notice>> doubts = new HashMap<>();
+    private final Map<Learner, List<Notice>> noticesByLearner = new HashMap<>();
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
     private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
@@ -54,9 +54,9 @@ public final class HandInTracker {
     private Optional<HandInRecord> record = Optional.empty();
     private Optional<TypedDaysRecord> typedDays = Optional.empty();
 
-    public HandInTracker(Roster roster, SubmissionAuthors attribution, Adjustments adjustments, LatePolicy policy) {
+    public HandInTracker(Roster roster, SubmissionAuthors authors, Adjustments adjustments, LatePolicy policy) {
         this.roster = roster;
-        this.attribution = attribution;
+        this.authors = authors;
         this.adjustments = adjustments;
         this.policy = policy;
     }
@@ -81,25 +81,23 @@ public final class HandInTracker {
         add(submission, receipts.get(submission).backdated(time));
     }
 
-    /** Adds the notice for each author of the submission. */
     public void addNotice(String submission, Notice notice) {
-        attribution.authorsOf(submission).forEach(author -> addNotice(author, notice));
+        authors.authorsOf(submission).forEach(author -> addNotice(author, notice));
     }
 
     private void addNotice(Learner learner, Notice notice) {
-        doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
+        noticesByLearner.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
     }
 
-    /** Adds the notice for each author for whom the instructor has entered no late days. */
     public void addUnlessDaysAreTyped(String submission, Notice notice) {
-        attribution.authorsOf(submission).stream()
+        authors.authorsOf(submission).stream()
                 .filter(author -> !hasTypedDays(author))
                 .forEach(author -> addNotice(author, notice));
     }
 
     /** Whether the instructor has entered late days, even 0, for an author of the submission. */
     public boolean hasTypedDays(String submission) {
-        return attribution.authorsOf(submission).stream().anyMatch(this::hasTypedDays);
+        return authors.authorsOf(submission).stream().anyMatch(this::hasTypedDays);
     }
 
     private boolean hasTypedDays(Learner learner) {
@@ -107,7 +105,7 @@ public final class HandInTracker {
     }
 
     public void addOtherVersion(String submission, OtherVersion version) {
-        attribution.authorsOf(submission).forEach(author -> addOtherVersion(author, version));
+        authors.authorsOf(submission).forEach(author -> addOtherVersion(author, version));
     }
 
     private void addOtherVersion(Learner learner, OtherVersion version) {
@@ -116,7 +114,7 @@ public final class HandInTracker {
 
     /** Adds an on-time version that later code replaced. Authors with late days from the instructor are skipped. */
     public void addReplacedVersion(String submission, OtherVersion version) {
-        attribution.authorsOf(submission).stream()
+        authors.authorsOf(submission).stream()
                 .filter(author -> !hasTypedDays(author))
                 .forEach(author -> addOtherVersion(author, version));
     }
@@ -127,7 +125,7 @@ public final class HandInTracker {
     }
 
     public boolean hasOnlyStarter(Learner learner) {
-        return attribution.submissionsOf(learner).stream().allMatch(own -> starters.contains(own.name()));
+        return authors.submissionsOf(learner).stream().allMatch(own -> starters.contains(own.name()));
     }
 
     public List<OtherVersion> otherVersionsOf(Learner learner) {
@@ -148,13 +146,12 @@ public final class HandInTracker {
         replacedAttempts.computeIfAbsent(submission, first -> new ArrayList<>()).add(time);
     }
 
-    /** Whether two submissions are from the same learner or team. */
     public boolean isSameTeam(String submission, String other) {
         return submission.equals(other)
-                || attribution.authorsOf(submission).stream()
+                || authors.authorsOf(submission).stream()
                         .flatMap(author ->
-                                attribution.teamOf(author).map(Teams.Team::members).orElse(Set.of(author)).stream())
-                        .anyMatch(attribution.authorsOf(other)::contains);
+                                authors.teamOf(author).map(Teams.Team::members).orElse(Set.of(author)).stream())
+                        .anyMatch(authors.authorsOf(other)::contains);
     }
 
     /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
@@ -165,12 +162,12 @@ public final class HandInTracker {
 
     /** Adds a notice if late days were entered for code with another hash. Call {@link #openRecord} first. */
     public void compareWithTypedDays(String submission, Supplier<String> hash) {
-        for (Learner author : attribution.authorsOf(submission)) {
+        for (Learner author : authors.authorsOf(submission)) {
             adjustments
                     .of(author)
                     .lateDays
                     .filter(any -> hasTypedDays(author)
-                            && attribution.onlySubmissionOf(author).isPresent())
+                            && authors.onlySubmissionOf(author).isPresent())
                     .flatMap(days -> typedDays.orElseThrow().add(author, days, hash.get()))
                     .ifPresent(notice -> addNotice(author, notice));
         }
@@ -178,9 +175,9 @@ public final class HandInTracker {
 
     /** Checks that the roster's time belongs to the code with that hash. Call {@link #openRecord} first. */
     public void compareWithRecord(String submission, Supplier<String> hash) {
-        for (Learner author : attribution.authorsOf(submission)) {
+        for (Learner author : authors.authorsOf(submission)) {
             rosterTimeOf(author)
-                    .filter(any -> attribution.onlySubmissionOf(author).isPresent())
+                    .filter(any -> authors.onlySubmissionOf(author).isPresent())
                     .flatMap(time -> record.orElseThrow().add(author, time, hash.get()))
                     .ifPresent(doubt -> {
                         recordedTimes.put(author, doubt.time());
@@ -196,7 +193,7 @@ public final class HandInTracker {
 
     /** The last minute that is on time for all authors of a submission; empty without a deadline or an extension. */
     public Optional<LocalDateTime> dueTimeOf(String submission, Optional<Deadline> deadline) {
-        List<Learner> team = attribution.authorsOf(submission);
+        List<Learner> team = authors.authorsOf(submission);
         List<LocalDateTime> times = new ArrayList<>();
         Stream.concat(deadline.stream(), extensionsOf(team)).forEach(due -> times.add(due.lastMinute()));
         if (!times.isEmpty()) {
@@ -216,7 +213,7 @@ public final class HandInTracker {
     }
 
     /**
-     * Counts late days from the hand-in times. Late days that were added before count instead.
+     * Counts late days from the hand-in times. A learner who already has late days keeps them.
      *
      * @param deadline empty if the platform's own due date counts
      * @throws UsageError if the roster does not tell what is needed
@@ -228,42 +225,46 @@ public final class HandInTracker {
         }
         for (Learner learner : roster.learners()) {
             if (adjustments.of(learner).lateDays.isEmpty()) {
-                attribution.submissionsOf(learner).stream()
+                authors.submissionsOf(learner).stream()
                         .filter(one -> !unusable.contains(one.name()))
                         .findFirst()
-                        .flatMap(one -> count(learner, one.name(), deadline))
+                        .flatMap(one -> countLateDaysOf(learner, one.name(), deadline))
                         .ifPresent(doubt -> addNotice(learner, doubt));
             }
         }
     }
 
-    /** Sets the learner's late days, and returns what the instructor should check. */
-    private Optional<Notice> count(Learner learner, String submission, Optional<Deadline> deadline) {
+    /**
+     * Sets the learner's late days, and returns what the instructor should check. The days come from the hand-in time,
+     * or else from the roster's status. Without a course deadline, the lower of the two counts. A learner is on time if
+     * neither is known, or if an unreadable due date may excuse the delay.
+     */
+    private Optional<Notice> countLateDaysOf(Learner learner, String submission, Optional<Deadline> deadline) {
         LearnerTerms terms = adjustments.of(learner);
-        List<Learner> team = attribution.authorsOf(submission);
+        List<Learner> team = authors.authorsOf(submission);
         Optional<LocalDateTime> due = dueTimeOf(submission, deadline);
 
         terms.handInTime = due.flatMap(any -> timeOf(learner));
         terms.lateDays = Optional.of(BigDecimal.ZERO);
-        Optional<Long> reported = team.stream()
+        Optional<Long> platformDays = team.stream()
                 .flatMap(member -> reportedDelayOf(member).stream())
                 .map(policy::daysOf)
                 .min(Comparator.naturalOrder());
         // The platform knows nothing of an extension in the instructor's table.
-        Optional<Long> comparable =
-                reported.filter(any -> extensionsOf(team).findAny().isEmpty());
+        Optional<Long> comparableDays =
+                platformDays.filter(any -> extensionsOf(team).findAny().isEmpty());
         Optional<Long> counted = terms.handInTime
                 .map(time -> policy.daysOf(delay(due.orElseThrow(), time)))
-                .map(measured -> deadline.isEmpty() ? Math.min(measured, reported.orElse(measured)) : measured)
-                .or(() -> comparable);
+                .map(measured -> deadline.isEmpty() ? Math.min(measured, platformDays.orElse(measured)) : measured)
+                .or(() -> comparableDays);
         if (counted.isEmpty()) {
-            return Optional.of(onTimeSince("the hand-in time is unknown")).filter(any -> !isOnTimeByPlatform(learner));
+            return Optional.of(onTimeNotice("the hand-in time is unknown")).filter(any -> !isOnTimeByPlatform(learner));
         }
         long days = counted.get();
-        Optional<String> unread =
-                due.filter(any -> days > reported.orElse(0L)).flatMap(time -> unreadDueDateOf(submission, time));
-        if (unread.isPresent()) {
-            return unread.map(HandInTracker::onTimeSince);
+        Optional<String> unreadDueDate =
+                due.filter(any -> days > platformDays.orElse(0L)).flatMap(time -> unreadDueDateOf(submission, time));
+        if (unreadDueDate.isPresent()) {
+            return unreadDueDate.map(HandInTracker::onTimeNotice);
         }
         terms.lateDays = Optional.of(BigDecimal.valueOf(days));
         if (days > 0) {
@@ -273,7 +274,7 @@ public final class HandInTracker {
                     .flatMap(time -> replacedWorkOf(learner, submission, time))
                     .ifPresent(notice -> addNotice(learner, notice));
         }
-        return comparable
+        return comparableDays
                 .filter(other -> other != days)
                 .map(other -> new Notice(
                         Notice.Kind.HAND_IN,
@@ -282,7 +283,7 @@ public final class HandInTracker {
                         "compare the due dates and the time zones, or set days in --adjust"));
     }
 
-    private static Notice onTimeSince(String cause) {
+    private static Notice onTimeNotice(String cause) {
         return new Notice(Notice.Kind.HAND_IN, "counts as on time, since " + cause, ENTER_DAYS);
     }
 
@@ -308,7 +309,7 @@ public final class HandInTracker {
     }
 
     private Optional<String> unreadDueDateOf(String submission, LocalDateTime due) {
-        return attribution.authorsOf(submission).stream()
+        return authors.authorsOf(submission).stream()
                 .flatMap(member -> roster.format().flatMap(format -> format.unreadDueDateOf(member, due)).stream())
                 .findFirst()
                 .map(header ->
@@ -350,7 +351,7 @@ public final class HandInTracker {
     }
 
     private Optional<HandInReceipt> receiptOf(Learner learner) {
-        return attribution.onlySubmissionOf(learner).map(only -> receipts.get(only.name()));
+        return authors.onlySubmissionOf(learner).map(only -> receipts.get(only.name()));
     }
 
     public SubmissionStatus statusOf(Learner learner) {
@@ -364,7 +365,7 @@ public final class HandInTracker {
                 .map(days -> " on the platform, and counts as "
                         + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
         List<Notice> notices = new ArrayList<>();
-        if (!attribution.submissionsOf(learner).isEmpty()) {
+        if (!authors.submissionsOf(learner).isEmpty()) {
             notices.addAll(Notice.of(statusOf(learner), counted));
         }
         receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted, hasTypedDays(learner))));
@@ -377,7 +378,7 @@ public final class HandInTracker {
                 || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
             notices.removeIf(notice -> notice.kind() == Notice.Kind.LATE);
         }
-        notices.addAll(doubts.getOrDefault(learner, List.of()));
+        notices.addAll(noticesByLearner.getOrDefault(learner, List.of()));
         return notices;
     }
 }

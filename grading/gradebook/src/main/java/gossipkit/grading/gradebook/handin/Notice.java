@@ -80,7 +80,7 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         this(kind, text, "");
     }
 
-    /** The days may be deducted already, so the remedy must not read as if they were missing. */
+    /** A notice of lateness. The days may be deducted already, so its remedy offers to confirm them. */
     static Notice late(String text) {
         return new Notice(Kind.LATE, text, "to confirm or change that, set days in --adjust");
     }
@@ -99,13 +99,13 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
     /**
      * The notices for a learner whose submission is in the folder.
      *
-     * @param counted how many late days count, in words; empty if lateness is not counted
+     * @param countedLateness how many late days count, in words; empty if lateness is not counted
      */
-    static List<Notice> of(SubmissionStatus status, Optional<String> counted) {
+    static List<Notice> of(SubmissionStatus status, Optional<String> countedLateness) {
         List<Notice> all = new ArrayList<>();
         status.lateness()
                 .map(late -> late
-                        + counted.orElse(
+                        + countedLateness.orElse(
                                 ", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
                 .ifPresent(text -> all.add(late(text)));
         switch (status.state()) {

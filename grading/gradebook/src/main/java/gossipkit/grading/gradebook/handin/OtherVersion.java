@@ -30,11 +30,11 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
         boolean gainsPass = mark.passed() && given.filter(Mark::passed).isEmpty();
         boolean gainsPoints =
                 given.map(own -> own.points().compareTo(mark.points()) < 0).orElse(true);
-        boolean doubtsPoints = notice.kind() == Notice.Kind.VERSION
+        boolean givenPointsInDoubt = notice.kind() == Notice.Kind.VERSION
                 && given.filter(own -> own.points().tenths() > 0).isPresent();
         String text = notice.text() + (gainsPass && !gainsPoints ? ". Only the other code passes" : "");
         return Optional.of(new Notice(notice.kind(), text, notice.remedy(), Optional.of(mark.points())))
-                .filter(any -> gainsPoints || gainsPass || doubtsPoints);
+                .filter(any -> gainsPoints || gainsPass || givenPointsInDoubt);
     }
 
     /** Tells the instructor that the learner gets this version's mark instead of the mark of the graded code. */

@@ -38,9 +38,9 @@ public final class SubmissionAuthors {
     public SubmissionAuthors(Roster roster, List<Submission> submissions, SubmissionDownload download) {
         this.roster = roster;
         this.download = download;
-        AuthorMatcher authorship = new AuthorMatcher(roster, submissions);
+        AuthorMatcher matcher = new AuthorMatcher(roster, submissions);
         for (Submission submission : submissions) {
-            NameMatch match = authorship.of(submission.name(), download.latestOf(submission.name()));
+            NameMatch match = matcher.of(submission.name(), download.latestOf(submission.name()));
             matches.put(submission.name(), match);
             for (Learner learner : match.learners()) {
                 (match.isSure() ? handedIn : perhapsHandedIn)
@@ -50,7 +50,7 @@ public final class SubmissionAuthors {
         }
         download.leftOut().stream()
                 .flatMap(entry -> LearningPlatform.textOf(entry).stream())
-                .map(text -> authorship.of(text.submission(), Optional.of(text)))
+                .map(text -> matcher.of(text.submission(), Optional.of(text)))
                 .filter(NameMatch::isSure)
                 .forEach(match -> withOnlineText.addAll(match.learners()));
     }
@@ -66,17 +66,14 @@ public final class SubmissionAuthors {
                 .orElse(List.of());
     }
 
-    /** Gives the name of each submission whose author is not clear, and why. */
     public void forEachDoubt(BiConsumer<String, String> action) {
         matches.forEach((name, match) -> match.doubt().ifPresent(doubt -> action.accept(name, doubt)));
     }
 
-    /** The submissions that are clearly this learner's. */
     public List<Submission> submissionsOf(Learner learner) {
         return handedIn.getOrDefault(learner, List.of());
     }
 
-    /** The learner's submission; empty if there is none, or more than one. */
     public Optional<Submission> onlySubmissionOf(Learner learner) {
         List<Submission> own = submissionsOf(learner);
         return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
@@ -90,10 +87,10 @@ public final class SubmissionAuthors {
     /** Why the learner has no single submission; empty if there is no sign that they have handed in anything. */
     public Optional<String> whyNone(Learner learner, SubmissionStatus status) {
         if (handedIn.containsKey(learner)) {
-            return Optional.of("has several submissions, keep one: " + some(handedIn.get(learner)));
+            return Optional.of("has several submissions, keep one: " + firstFewNames(handedIn.get(learner)));
         }
         if (perhapsHandedIn.containsKey(learner)) {
-            return Optional.of("no submission is clearly theirs: see " + some(perhapsHandedIn.get(learner)));
+            return Optional.of("no submission is clearly theirs: see " + firstFewNames(perhapsHandedIn.get(learner)));
         }
         if (withOnlineText.contains(learner)) {
             return Optional.of("handed in only online text or a link, which the kit does not grade: ask for a file");
@@ -107,7 +104,6 @@ public final class SubmissionAuthors {
         };
     }
 
-    /** Whether the download calls a submission of this learner late. */
     public boolean isFlaggedLate(Learner learner) {
         return submissionsOf(learner).stream()
                 .flatMap(submission -> download.latestOf(submission.name()).stream())
@@ -147,7 +143,7 @@ public final class SubmissionAuthors {
         return roster.teams().of(learner).filter(found -> found.members().size() <= TEAM_SIZE_MAX);
     }
 
-    private static String some(List<Submission> all) {
+    private static String firstFewNames(List<Submission> all) {
         return all.stream().limit(NAMES_MAX).map(Submission::name).collect(Collectors.joining(", "))
                 + (all.size() > NAMES_MAX ? " and " + (all.size() - NAMES_MAX) + " more" : "");
     }

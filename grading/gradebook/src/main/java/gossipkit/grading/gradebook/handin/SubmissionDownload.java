@@ -39,7 +39,7 @@ public record SubmissionDownload(
         List<String> leftOut) {
 
     /** The entries may be nested in a folder for the assignment, and then in one for the submissions. */
-    private static final int WRAPPERS_MAX = 2;
+    private static final int NESTING_MAX = 2;
 
     private static final Comparator<DownloadName> LATEST_FIRST = Comparator.comparing(
                     (DownloadName name) -> name.attempt().time().orElse(LocalDateTime.MIN))
@@ -50,8 +50,8 @@ public record SubmissionDownload(
     public static SubmissionDownload in(Path folder, Optional<Roster> roster) {
         SubmissionDownload top = read(folder, roster);
         SubmissionDownload inner = top;
-        for (int depth = 0; depth < WRAPPERS_MAX; depth++) {
-            inner = inner.wrapper().map(only -> read(only, roster)).orElse(inner);
+        for (int depth = 0; depth < NESTING_MAX; depth++) {
+            inner = inner.onlySubfolder().map(only -> read(only, roster)).orElse(inner);
         }
         return inner.names.size() > 1 ? inner : top;
     }
@@ -59,13 +59,13 @@ public record SubmissionDownload(
     /** A download of a single entry. The other names in its folder help to parse the entry's name. */
     public static SubmissionDownload ofEntry(Path entry) {
         Path folder = entry.getParent();
-        List<String> beside = folder != null && Files.isReadable(folder) ? namesOf(entries(folder)) : List.of();
+        List<String> siblings = folder != null && Files.isReadable(folder) ? namesOf(entries(folder)) : List.of();
         Map<String, DownloadName> name = new HashMap<>();
-        LearningPlatform.nameOf(nameOf(entry), beside).ifPresent(found -> name.put(nameOf(entry), found));
+        LearningPlatform.nameOf(nameOf(entry), siblings).ifPresent(found -> name.put(nameOf(entry), found));
         return group(List.of(entry), name, List.of());
     }
 
-    private Optional<Path> wrapper() {
+    private Optional<Path> onlySubfolder() {
         List<Path> rest = uploads.values().stream()
                 .flatMap(own -> own.values().stream())
                 .filter(entry -> !isIndex(nameOf(entry), List.of(LearningPlatform.values())))
@@ -100,6 +100,7 @@ public record SubmissionDownload(
         return download;
     }
 
+    /** The files in an entry's folder, if the platform has named them one by one; otherwise the entry itself. */
     private static Map<Path, DownloadName> filesOf(Path entry, DownloadName name) {
         Map<Path, DownloadName> files = new LinkedHashMap<>();
         if (isFolder(entry) && entries(entry).stream().allMatch(Files::isRegularFile)) {

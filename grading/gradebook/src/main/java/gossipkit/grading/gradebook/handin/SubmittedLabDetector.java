@@ -22,36 +22,28 @@ import java.util.stream.Collectors;
  */
 public record SubmittedLabDetector(List<Submission> submissions, boolean tests) {
 
-    /** A lab is chosen only if it has more than this many submissions for each one of the next lab. */
-    private static final int LEAD_MIN = 2;
+    /** A lab is chosen only if it has more than this many times the submissions of the runner-up. */
+    private static final int LEAD_FACTOR = 2;
 
-    /**
-     * The lab that clearly most submissions are for.
-     *
-     * @throws UsageError if there is none
-     */
+    /** The lab that clearly most submissions are for. Throws a {@link UsageError} if there is none. */
     public Lab find() {
         List<Map.Entry<Lab, Long>> counts = counts();
         if (counts.isEmpty()) {
             throw new UsageError("no submission shows which lab it is for: name the lab with --lab");
         }
         if (counts.size() > 1
-                && counts.get(0).getValue() <= LEAD_MIN * counts.get(1).getValue()) {
+                && counts.get(0).getValue() <= LEAD_FACTOR * counts.get(1).getValue()) {
             throw new UsageError("it is not clear which lab to grade. " + listed(counts) + ": name the lab with --lab");
         }
         return counts.get(0).getKey();
     }
 
-    /**
-     * Returns the given lab, if a submission fits it. Submissions that cannot be opened are ignored.
-     *
-     * @throws UsageError if no readable submission has code or tests of the lab
-     */
+    /** Returns the lab, or throws a {@link UsageError} if there are readable submissions and none of them fits it. */
     public Lab confirm(Lab lab) {
         Optional<Ungradable> missing = Optional.empty();
         for (Submission submission : submissions) {
             try {
-                read(submission, lab);
+                requireFitsLab(submission, lab);
                 return lab;
             } catch (Ungradable why) {
                 if (why.verdict() == Verdict.AMBIGUOUS) {
@@ -61,12 +53,12 @@ public record SubmittedLabDetector(List<Submission> submissions, boolean tests) 
             }
         }
         if (missing.isPresent()) {
-            throw nobodyHas(lab, missing.get());
+            throw noSubmissionError(lab, missing.get());
         }
         return lab;
     }
 
-    private void read(Submission submission, Lab lab) throws Ungradable {
+    private void requireFitsLab(Submission submission, Lab lab) throws Ungradable {
         if (tests || lab.isTestsOnly()) {
             submission.readTests(lab);
         } else if (!submission.read(lab).files().containsKey(lab.exercise().file())
@@ -76,7 +68,7 @@ public record SubmittedLabDetector(List<Submission> submissions, boolean tests) 
         }
     }
 
-    private UsageError nobodyHas(Lab lab, Ungradable example) {
+    private UsageError noSubmissionError(Lab lab, Ungradable example) {
         List<Map.Entry<Lab, Long>> counts = counts();
         counts.removeIf(count -> count.getKey().equals(lab));
         return new UsageError("no submission has " + (tests || lab.isTestsOnly() ? "tests" : "the class")

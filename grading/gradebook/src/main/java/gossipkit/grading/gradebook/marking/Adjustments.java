@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 /** Reads the instructor's tables ({@code --adjust}, {@code --late}) into the {@link LearnerTerms} of each learner. */
 public final class Adjustments {
 
-    private static final List<Column> WHO = Stream.concat(PersonColumns.ALL.stream(), Stream.of(PersonColumns.GROUP))
+    private static final List<Column> LEARNER_COLUMNS = Stream.concat(
+                    PersonColumns.ALL.stream(), Stream.of(PersonColumns.GROUP))
             .toList();
     private static final Column DAYS = Column.number(
             "days",
@@ -76,11 +77,11 @@ public final class Adjustments {
     private static final Column MARK = Column.number("mark", "Final mark");
     private static final Column UNTIL = Column.text("until", "Extension", "Extension until");
 
-    /** The columns that release 1.2.0 ignored. */
+    /** The columns that release 1.2.0 ignored, so that older tables may use them for the instructor's notes. */
     public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
 
     /** The columns that {@link #addLateDays} reads. */
-    public static final TableLayout LATE = TableLayout.of(WHO, DAYS);
+    public static final TableLayout LATE = TableLayout.of(LEARNER_COLUMNS, DAYS);
 
     private final Function<Table, RowLearnerMatcher> names;
     private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
@@ -89,14 +90,10 @@ public final class Adjustments {
         this.names = names;
     }
 
-    /**
-     * The columns that {@link #add} reads.
-     *
-     * @throws UsageError if a part has the name of another column
-     */
+    /** The columns that {@link #add} reads. Throws a {@link UsageError} if a part has the name of another column. */
     public static TableLayout layout(CourseTerms course) {
         List<Column> columns = new ArrayList<>(List.of(MARK, DAYS, UNTIL));
-        for (String part : partsByHand(course)) {
+        for (String part : manualParts(course)) {
             if (isAmong(part, columns)) {
                 throw new UsageError(
                         "course.yaml: the part \"" + part + "\" has the name of another column of --adjust: rename it");
@@ -105,14 +102,17 @@ public final class Adjustments {
         }
         String others = columns.stream().map(Column::name).collect(Collectors.joining(", "));
         return new TableLayout(
-                WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
+                LEARNER_COLUMNS,
+                List.of(POINTS, REASON),
+                columns,
+                "the header must be name, reason, and any of points, " + others);
     }
 
     /** Finds the named columns that the table uses for notes, as release 1.2.0 allowed. Maps name to header. */
     public static Map<String, String> notesIn(Table table, List<String> names) {
         int points = table.indexOf(POINTS);
         int reason = table.indexOf(REASON);
-        Predicate<InputRow> wasValid =
+        Predicate<InputRow> isValidInOldFormat =
                 row -> row.cell(points).isEmpty() == row.cell(reason).isEmpty();
         Map<String, String> notes = new LinkedHashMap<>();
         for (Column column : List.of(MARK, DAYS, UNTIL)) {
@@ -123,7 +123,7 @@ public final class Adjustments {
             boolean hasOldColumns = points >= 0 && reason >= 0 && index >= 0;
             if (names.contains(column.name())
                     && hasOldColumns
-                    && (filled.isEmpty() || filled.stream().anyMatch(wasValid))) {
+                    && (filled.isEmpty() || filled.stream().anyMatch(isValidInOldFormat))) {
                 notes.put(column.name(), Harmless.name(table.header().get(index)));
             }
         }
@@ -131,30 +131,26 @@ public final class Adjustments {
     }
 
     private static boolean isAmong(String header, List<Column> others) {
-        return Stream.of(WHO, List.of(POINTS, REASON), others)
+        return Stream.of(LEARNER_COLUMNS, List.of(POINTS, REASON), others)
                 .flatMap(List::stream)
                 .anyMatch(column -> column.keys().contains(NormalizedWords.key(header)));
     }
 
-    private static List<String> partsByHand(CourseTerms course) {
+    private static List<String> manualParts(CourseTerms course) {
         return course.parts().keySet().stream()
                 .filter(part -> MarkingScheme.Work.ofPart(part).isEmpty())
                 .toList();
     }
 
-    /**
-     * Sets late days. A dash means on time.
-     *
-     * @throws UsageError if a row is wrong
-     */
+    /** Reads the {@code --late} table, in which a dash means on time. Throws a {@link UsageError} for a bad row. */
     public void addLateDays(Table table, UnknownNamePolicy unknown) {
-        RowLearnerMatcher named = names.apply(table);
+        RowLearnerMatcher matcher = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
-        for (InputRow row : rows(table, named, List.of(column), unknown)) {
-            for (Learner learner : learnersIn(row, named, List.of(column), unknown)) {
+        for (InputRow row : rows(table, matcher, List.of(column), unknown)) {
+            for (Learner learner : learnersIn(row, matcher, List.of(column), unknown)) {
                 if (!seen.add(learner)) {
-                    throw named.wrong(row, "has late days in an earlier line too: keep one of them");
+                    throw matcher.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
                 if (!row.cell(column).isEmpty()) {
                     of(learner).lateDays = Optional.of(days(row, column));
@@ -172,16 +168,16 @@ public final class Adjustments {
      * @throws UsageError if a row is wrong
      */
     public void add(Table table, CourseTerms course, List<String> notes, UnknownNamePolicy unknown) {
-        RowLearnerMatcher named = names.apply(table);
+        RowLearnerMatcher matcher = names.apply(table);
         List<Column> others = layout(course).alternatives();
         List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
-        List<Integer> values = columns.stream().map(table::indexOf).toList();
-        for (InputRow row : rows(table, named, values, unknown)) {
-            List<Learner> learners = learnersIn(row, named, values, unknown);
+        List<Integer> valueColumns = columns.stream().map(table::indexOf).toList();
+        for (InputRow row : rows(table, matcher, valueColumns, unknown)) {
+            List<Learner> learners = learnersIn(row, matcher, valueColumns, unknown);
             learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
@@ -193,7 +189,7 @@ public final class Adjustments {
             for (Column column : filled) {
                 for (Learner learner : learners) {
                     if (!column.equals(POINTS) && !seen.add(Map.entry(learner, column))) {
-                        throw named.wrong(
+                        throw matcher.wrong(
                                 row, "has \"" + column.name() + "\" in an earlier line too: keep one of them");
                     }
                     set(of(learner), column, new Cell(row, table.indexOf(column), reason), course);
@@ -240,11 +236,11 @@ public final class Adjustments {
 
     /** Skips a learner who has left. A row without a value is not skipped: it may be a title or wrongly split. */
     private static List<Learner> learnersIn(
-            InputRow row, RowLearnerMatcher named, List<Integer> values, UnknownNamePolicy unknown) {
-        boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
+            InputRow row, RowLearnerMatcher matcher, List<Integer> valueColumns, UnknownNamePolicy unknown) {
+        boolean hasValue = valueColumns.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
         boolean isBlank =
-                row.cells().size() > 1 && values.stream().map(row::cell).allMatch(String::isEmpty);
-        return (hasValue || isBlank) && named.skipsStranger(row, unknown) ? List.of() : named.learnersIn(row);
+                row.cells().size() > 1 && valueColumns.stream().map(row::cell).allMatch(String::isEmpty);
+        return (hasValue || isBlank) && matcher.skipsUnknownName(row, unknown) ? List.of() : matcher.learnersIn(row);
     }
 
     /** A filled cell, with the reason of its row. */
@@ -254,7 +250,7 @@ public final class Adjustments {
             return row.wrong(index, cause);
         }
 
-        Correction upTo(int most) {
+        Correction pointsUpTo(int most) {
             BigDecimal points = row.number(index);
             if (points.signum() < 0 || points.compareTo(BigDecimal.valueOf(most)) > 0) {
                 throw wrong("must be from 0 to " + most);
@@ -267,13 +263,13 @@ public final class Adjustments {
         if (column.equals(POINTS)) {
             terms.corrections.add(new Correction(Points.of(cell.row.number(cell.index)), cell.reason));
         } else if (column.equals(MARK)) {
-            terms.mark = Optional.of(cell.upTo(100));
+            terms.mark = Optional.of(cell.pointsUpTo(100));
         } else if (column.equals(DAYS)) {
             setDays(terms, cell);
         } else if (column.equals(UNTIL)) {
             setExtension(terms, cell, course);
         } else {
-            terms.parts.put(column.name(), cell.upTo(course.parts().get(column.name())));
+            terms.parts.put(column.name(), cell.pointsUpTo(course.parts().get(column.name())));
         }
         if (cell.reason.isEmpty() && List.of(POINTS, MARK).contains(column)) {
             throw cell.wrong("needs a reason, in the column \"reason\": the learner will read it");
@@ -323,12 +319,14 @@ public final class Adjustments {
         return days;
     }
 
+    /** The data rows, including those above the header. Warns of title lines that name a learner. */
     private static List<InputRow> rows(
-            Table table, RowLearnerMatcher named, List<Integer> values, UnknownNamePolicy unknown) {
+            Table table, RowLearnerMatcher matcher, List<Integer> valueColumns, UnknownNamePolicy unknown) {
         Predicate<String> isValue = cell -> CellNumbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
-        Predicate<InputRow> hasValue = row -> values.stream().map(row::cell).anyMatch(isValue);
-        table.titles().stream().filter(hasValue.negate()).forEach(title -> named.checkTitle(title, unknown));
-        return table.rows(hasValue.and(named::mentionsSomebody));
+        Predicate<InputRow> hasValue =
+                row -> valueColumns.stream().map(row::cell).anyMatch(isValue);
+        table.titles().stream().filter(hasValue.negate()).forEach(title -> matcher.checkTitle(title, unknown));
+        return table.rows(hasValue.and(matcher::mentionsSomebody));
     }
 
     public LearnerTerms of(Learner learner) {

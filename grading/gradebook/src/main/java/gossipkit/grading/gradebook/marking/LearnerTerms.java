@@ -30,7 +30,7 @@ public final class LearnerTerms {
     /** A final mark that the instructor has set. It overrides everything else. */
     public Optional<Correction> mark = Optional.empty();
 
-    /** Empty if neither the instructor nor a hand-in time says how many count. */
+    /** The days late; empty if neither the instructor nor a hand-in time gives them. */
     public Optional<BigDecimal> lateDays = Optional.empty();
 
     /** Whether the late days come from one of the instructor's tables, and so overrule the due time. */
@@ -54,7 +54,7 @@ public final class LearnerTerms {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
     }
 
-    /** The terms for another version that is so many days late. Days that the instructor entered take priority. */
+    /** The terms for another version of the submission. Days that the instructor entered override daysLate. */
     public LearnerTerms forVersion(long daysLate) {
         LearnerTerms other = new LearnerTerms();
         other.corrections.addAll(corrections);

@@ -98,38 +98,39 @@ public record MarkingScheme(
         return mark(scores, terms, List.of());
     }
 
+    /** Computes the mark and its account: the lines that explain the calculation to the learner. */
     private Mark mark(Function<Work, Score> scores, LearnerTerms terms, List<Correction> corrections) {
         Score score = scores.apply(work);
-        List<String> sum = new ArrayList<>();
+        List<String> account = new ArrayList<>();
         if (terms.mark.isPresent()) {
-            sum.add("set by your instructor: " + terms.mark.get().reason());
-            return explained(score, terms.mark.get().points(), Optional.empty(), Optional.empty(), sum);
+            account.add("set by your instructor: " + terms.mark.get().reason());
+            return explainedMark(score, terms.mark.get().points(), Optional.empty(), Optional.empty(), account);
         }
-        Points earned = earned(scores, terms, sum);
-        Points total = earned.minus(penalty(earned, terms, sum));
+        Points earned = earned(scores, terms, account);
+        Points total = earned.minus(penalty(earned, terms, account));
         for (Correction correction : corrections) {
             total = total.plus(correction.points());
-            sum.add(correction.toString());
+            account.add(correction.toString());
         }
-        // An instructor who gives points for code that could not be graded has judged it.
+        // An obstacle prevents a pass. If the code could not be graded, points from the instructor remove it.
         Optional<String> obstacle = score.obstacle()
                 .filter(any -> parts.isEmpty() || parts.containsKey("code"))
                 .filter(any -> score.graded()
                         || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
-        Points limited = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
-        Optional<Points> lowered = cap.filter(most -> !passes(limited, obstacle) && most.compareTo(limited) < 0);
-        if (parts.isEmpty() && sum.size() == 1 && lowered.isEmpty()) {
+        Points clamped = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
+        Optional<Points> appliedCap = cap.filter(most -> !passes(clamped, obstacle) && most.compareTo(clamped) < 0);
+        if (parts.isEmpty() && account.size() == 1 && appliedCap.isEmpty()) {
             return new Mark(total, total, passes(total, obstacle), score.result(), List.of(), false);
         }
-        if (!limited.equals(total)) {
-            sum.add("a mark stays between 0 and 100");
+        if (!clamped.equals(total)) {
+            account.add("a mark stays between 0 and 100");
         }
-        return explained(score, limited, obstacle, lowered, sum);
+        return explainedMark(score, clamped, obstacle, appliedCap, account);
     }
 
-    private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> sum) {
+    private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> account) {
         if (parts.isEmpty()) {
-            sum.add(scores.apply(work).summand());
+            account.add(scores.apply(work).summand());
             return scores.apply(work).points();
         }
         Points earned = Points.ZERO;
@@ -139,38 +140,44 @@ public record MarkingScheme(
                     .map(scores)
                     .map(score -> new Correction(score.points().percent(worth), "score " + score.points() + " of 100"))
                     .orElseGet(() -> terms.parts.get(part));
-            sum.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
+            account.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
             earned = earned.plus(share.points());
         }
         return earned;
     }
 
-    private Points penalty(Points earned, LearnerTerms terms, List<String> sum) {
-        terms.extension.ifPresent(until -> sum.add("extension until " + until + inParentheses(terms.lateReason)));
+    private Points penalty(Points earned, LearnerTerms terms, List<String> account) {
+        terms.extension.ifPresent(until -> account.add("extension until " + until + inParentheses(terms.lateReason)));
         String reason = terms.extension.isEmpty() ? inParentheses(terms.lateReason) : "";
         if (!terms.isLate()) {
             if (!reason.isEmpty() || terms.hasAdjustedDays) {
-                sum.add("counts as on time" + reason);
+                account.add("counts as on time" + reason);
             }
             return Points.ZERO;
         }
-        terms.handInTime.ifPresent(time -> sum.add("hand-in time: " + PlatformDate.text(time)));
+        terms.handInTime.ifPresent(time -> account.add("hand-in time: " + PlatformDate.text(time)));
         BigDecimal days = terms.lateDays.orElseThrow();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);
         String rate = late.percent() ? ", " + late.perDay() + "% of " + earned + " for each day" : "";
-        sum.add(new Correction(Points.ZERO.minus(penalty), lateness(days) + reason + rate).toString());
+        account.add(new Correction(Points.ZERO.minus(penalty), lateness(days) + reason + rate).toString());
         return penalty;
     }
 
-    private Mark explained(
-            Score score, Points total, Optional<String> obstacle, Optional<Points> lowered, List<String> sum) {
+    private Mark explainedMark(
+            Score score, Points total, Optional<String> obstacle, Optional<Points> appliedCap, List<String> account) {
         boolean passed = passes(total, obstacle);
-        Points points = lowered.orElse(total);
-        sum.add(0, "final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"));
-        obstacle.ifPresent(why -> sum.add("the code cannot pass, because " + why));
-        lowered.ifPresent(most -> sum.add("without a pass, the mark is at most " + most));
-        return new Mark(score.points(), points, passed, String.join("; ", sum), List.copyOf(sum), lowered.isPresent());
+        Points points = appliedCap.orElse(total);
+        account.add(0, "final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"));
+        obstacle.ifPresent(why -> account.add("the code cannot pass, because " + why));
+        appliedCap.ifPresent(most -> account.add("without a pass, the mark is at most " + most));
+        return new Mark(
+                score.points(),
+                points,
+                passed,
+                String.join("; ", account),
+                List.copyOf(account),
+                appliedCap.isPresent());
     }
 
     private boolean passes(Points points, Optional<String> obstacle) {

@@ -22,15 +22,15 @@ final class SpreadsheetDate {
 
     private SpreadsheetDate() {}
 
-    /** @param wrong makes the error from its cause */
-    static Deadline parse(String cell, Function<String, UsageError> wrong) {
+    static Deadline parse(String cell, Function<String, UsageError> errorFor) {
         Matcher date =
                 DATE.matcher(WEEKDAY.matcher(cell.replaceAll("\\h+", " ")).replaceFirst(""));
         return Deadline.parse(
-                date.matches() ? dayOf(date, wrong) + Objects.toString(date.group("time"), "") : cell, wrong);
+                date.matches() ? isoDayOf(date, errorFor) + Objects.toString(date.group("time"), "") : cell, errorFor);
     }
 
-    private static String dayOf(Matcher date, Function<String, UsageError> wrong) {
+    /** Works out the order of day, month and year. Refuses an ambiguous date such as 3/4/27. */
+    private static String isoDayOf(Matcher date, Function<String, UsageError> errorFor) {
         int first = numberOf(date.group("first"));
         int second = numberOf(date.group("second"));
         int third = numberOf(date.group("third"));
@@ -44,7 +44,7 @@ final class SpreadsheetDate {
             return iso(third, second, first);
         }
         if (second <= MONTHS) {
-            throw wrong.apply("may begin with the day or the month: write " + iso(third, second, first) + " or "
+            throw errorFor.apply("may begin with the day or the month: write " + iso(third, second, first) + " or "
                     + iso(third, first, second) + ", or save the table as .xlsx");
         }
         return iso(third, first, second);

@@ -25,12 +25,13 @@ public record UploadMark(Points points, Feedback account) {
         CourseTerms course = coverage.terms();
         Map<String, Integer> parts = new LinkedHashMap<>(course.parts());
         coverage.missingParts().forEach(parts::remove);
-        boolean whole = coverage.missingParts().isEmpty();
-        if (!whole && parts.isEmpty()) {
+        boolean coversAllParts = coverage.missingParts().isEmpty();
+        if (!coversAllParts && parts.isEmpty()) {
             return new UploadMark(Points.ZERO, new Feedback(coverage.omissions()));
         }
         // While a part is missing, the pass is undecided, so the cap for not passing does not apply.
-        Optional<Points> cap = course.maxIfNotPassed().filter(any -> whole).map(Points::of);
+        Optional<Points> cap =
+                course.maxIfNotPassed().filter(any -> coversAllParts).map(Points::of);
         MarkingScheme scheme =
                 new MarkingScheme(Work.CODE, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);
         LearnerTerms terms = new LearnerTerms();
@@ -40,9 +41,10 @@ public record UploadMark(Points points, Feedback account) {
             return new UploadMark(Points.ZERO, new Feedback(List.of("no mark: " + refusal.get())));
         }
         Mark mark = scheme.mark(scores::get, terms);
-        // The first line of an account calls the mark final.
+        // The account's first line says "final mark", so it is dropped if the platform omits anything.
         boolean isFinal = coverage.omissions().isEmpty() && !mark.account().isEmpty();
-        List<String> sum = mark.account().stream().skip(isFinal ? 0 : 1).toList();
-        return new UploadMark(mark.points(), new Feedback(coverage.omissions(), isFinal).and(sum));
+        List<String> accountLines =
+                mark.account().stream().skip(isFinal ? 0 : 1).toList();
+        return new UploadMark(mark.points(), new Feedback(coverage.omissions(), isFinal).and(accountLines));
     }
 }

@@ -14,11 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Finds an assignment's column in a learning platform's export of a whole gradebook.
- *
- * @param header matches the header of an assignment's column; its first group is the title
- */
+/** Finds an assignment's column in a platform's gradebook export. Group 1 of {@code header} is the title. */
 record AssignmentColumns(Table table, Pattern header) {
 
     private static final int LIST_CHARS_MAX = 1_000;
@@ -30,20 +26,20 @@ record AssignmentColumns(Table table, Pattern header) {
     /** @throws UsageError if several columns match the name, or a column without points fits better */
     Optional<Integer> find(String assignment) {
         List<String> words = NormalizedWords.of(assignment);
-        List<Integer> meant = all(name -> NormalizedWords.of(name).equals(words)
+        List<Integer> matching = columnsWhere(name -> NormalizedWords.of(name).equals(words)
                 || NormalizedWords.of(titleOf(name)).equals(words));
-        if (meant.isEmpty() && !words.isEmpty()) {
-            meant = all(name -> Collections.indexOfSubList(NormalizedWords.of(name), words) >= 0);
-            meant.forEach(index -> requireNoCloser(words, table.header().get(index)));
+        if (matching.isEmpty() && !words.isEmpty()) {
+            matching = columnsWhere(name -> Collections.indexOfSubList(NormalizedWords.of(name), words) >= 0);
+            matching.forEach(index -> requireNoCloserTitle(words, table.header().get(index)));
         }
-        if (meant.size() > 1) {
-            throw unclear(assignment, meant);
+        if (matching.size() > 1) {
+            throw noSingleMatchError(assignment, matching);
         }
-        return meant.stream().findFirst();
+        return matching.stream().findFirst();
     }
 
     /** Keeps the marks for "Lab 4" out of "Lab 4 bonus". */
-    private void requireNoCloser(List<String> wanted, String candidate) {
+    private void requireNoCloserTitle(List<String> wanted, String candidate) {
         List<String> longer = NormalizedWords.of(titleOf(candidate));
         for (String name : table.header()) {
             List<String> title = NormalizedWords.of(SUFFIX.matcher(name).replaceFirst(""));
@@ -58,11 +54,7 @@ record AssignmentColumns(Table table, Pattern header) {
         }
     }
 
-    /**
-     * The column of an assignment whose header has the groups {@code maximum} and {@code key}.
-     *
-     * @throws UsageError if several fit, or the maximum is 0
-     */
+    /** As {@link #find}, for a header pattern with the groups {@code maximum} and {@code key}. Refuses maximum 0. */
     Optional<MarkColumn> withMaximum(String assignment, LearningPlatform platform) {
         return find(assignment).map(index -> {
             String name = table.header().get(index);
@@ -74,10 +66,10 @@ record AssignmentColumns(Table table, Pattern header) {
         });
     }
 
-    UsageError unclear(String assignment, List<Integer> meant) {
-        String choice = (meant.isEmpty() ? all(name -> true) : meant)
+    UsageError noSingleMatchError(String assignment, List<Integer> matching) {
+        String choice = (matching.isEmpty() ? columnsWhere(name -> true) : matching)
                 .stream().map(index -> "\"" + table.header().get(index) + "\"").collect(Collectors.joining(", "));
-        return new UsageError(table.source() + " has " + (meant.isEmpty() ? "no" : meant.size())
+        return new UsageError(table.source() + " has " + (matching.isEmpty() ? "no" : matching.size())
                 + " assignments with \"" + assignment + "\" as whole words in their names: choose one with"
                 + " --column, from " + Harmless.line(choice, LIST_CHARS_MAX));
     }
@@ -86,8 +78,8 @@ record AssignmentColumns(Table table, Pattern header) {
         return header.matcher(name).replaceFirst("$1");
     }
 
-    private List<Integer> all(Predicate<String> isMeant) {
-        Predicate<String> wanted = header.asMatchPredicate().and(isMeant);
+    private List<Integer> columnsWhere(Predicate<String> isWanted) {
+        Predicate<String> wanted = header.asMatchPredicate().and(isWanted);
         return IntStream.range(0, table.header().size())
                 .filter(index -> wanted.test(table.header().get(index)))
                 .boxed()

@@ -17,8 +17,8 @@ record BlackboardExport(Table table) implements RosterFormat {
     private static final Pattern ASSIGNMENT =
             Pattern.compile("(.*) \\[Total Pts: (?<maximum>[\\d.,]+)( Score)?] ?\\|(?<key>\\d+)");
 
-    /** An attempt that waits for its mark, perhaps with the mark of an earlier one. */
-    private static final Pattern WAITING =
+    /** A cell such as {@code Needs Grading (17)}. The number is the mark of an earlier attempt. */
+    private static final Pattern UNGRADED_ATTEMPT =
             Pattern.compile("(?i)^(?:Needs Grading|Needs Marking|In Progress) ?(?:\\((.*)\\))?$");
 
     static Optional<RosterFormat> recognise(Table table) {
@@ -41,7 +41,7 @@ record BlackboardExport(Table table) implements RosterFormat {
 
     @Override
     public String markIn(String cell) {
-        return WAITING.matcher(cell).replaceFirst("$1");
+        return UNGRADED_ATTEMPT.matcher(cell).replaceFirst("$1");
     }
 
     /** Blackboard asks for quotes around each cell, and begins its own files with a byte order mark. */

@@ -26,20 +26,21 @@ final class BlackboardNaming implements DownloadNaming {
         return match(UPLOAD, entry, Integer.MAX_VALUE);
     }
 
-    /** Titles and logins may both have underscores. The title ends where the names begin to differ, or before. */
+    /** The assignment's title and a login may both have underscores. The title lies in all entries' common prefix. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
         TreeMap<String, DownloadName> names = new TreeMap<>(DownloadNaming.super.read(entries, roster));
         // In another platform's download, a learner has chosen the part that looks like Blackboard's.
-        Predicate<String> isForeign =
+        Predicate<String> fitsOtherPlatform =
                 entry -> LearningPlatform.MOODLE.fits(entry) || LearningPlatform.CANVAS.fits(entry);
-        if (entries.stream().anyMatch(isForeign.and(entry -> !names.containsKey(entry)))) {
-            names.keySet().removeIf(isForeign);
+        if (entries.stream().anyMatch(fitsOtherPlatform.and(entry -> !names.containsKey(entry)))) {
+            names.keySet().removeIf(fitsOtherPlatform);
         }
         if (names.size() > 1) {
-            int shared = Arrays.mismatch(
+            int commonPrefixChars = Arrays.mismatch(
                     names.firstKey().toCharArray(), names.lastKey().toCharArray());
-            names.replaceAll((entry, name) -> match(UPLOAD, entry, shared).orElseThrow());
+            names.replaceAll(
+                    (entry, name) -> match(UPLOAD, entry, commonPrefixChars).orElseThrow());
         }
         return names;
     }
@@ -63,6 +64,7 @@ final class BlackboardNaming implements DownloadNaming {
                 .or(() -> Optional.of(NameMatch.unclear(List.of(), "fits no username or team: add it to the roster")));
     }
 
+    /** The login begins after the last underscore in the first {@code sharedChars} characters, or after the first. */
     private static Optional<DownloadName> match(Pattern pattern, String entry, int sharedChars) {
         Matcher parts = pattern.matcher(entry);
         if (!parts.matches()) {

@@ -15,11 +15,11 @@ record BrightspaceExport(Table table) implements RosterFormat {
             Pattern.compile("(?<key>.*) Points Grade <Numeric MaxPoints:(?<maximum>[\\d.,]+).*>");
 
     private static final Column IDS = Column.text("OrgDefinedId", "Username");
-    private static final Column END = Column.text("End-of-Line Indicator");
+    private static final Column END_OF_LINE = Column.text("End-of-Line Indicator");
 
     static Optional<RosterFormat> recognise(Table table) {
         return Optional.<RosterFormat>of(new BrightspaceExport(table))
-                .filter(export -> export.has(IDS) && export.has(END));
+                .filter(export -> export.has(IDS) && export.has(END_OF_LINE));
     }
 
     @Override
@@ -32,7 +32,7 @@ record BrightspaceExport(Table table) implements RosterFormat {
 
     @Override
     public List<Integer> writtenColumns(MarkColumn marks) {
-        return Stream.concat(columnsAndMarks(Stream.of(IDS), marks).stream(), Stream.of(table.indexOf(END)))
+        return Stream.concat(columnsAndMarks(Stream.of(IDS), marks).stream(), Stream.of(table.indexOf(END_OF_LINE)))
                 .toList();
     }
 

@@ -27,13 +27,13 @@ final class BrightspaceNaming implements DownloadNaming {
 
     @Override
     public Optional<NameMatch> authorOf(DownloadName entry, Roster roster) {
-        String whole = entry.learner();
-        if (!roster.withDownloadName(whole).isEmpty()
-                || !roster.teams().named(whole).isEmpty()) {
+        String nameWithLogin = entry.learner();
+        if (!roster.withDownloadName(nameWithLogin).isEmpty()
+                || !roster.teams().named(nameWithLogin).isEmpty()) {
             return Optional.empty();
         }
         return WITH_LOGIN.stream()
-                .map(form -> form.matcher(whole))
+                .map(form -> form.matcher(nameWithLogin))
                 .filter(Matcher::matches)
                 .flatMap(parts -> authorOf(parts.group("name"), parts.group("login"), roster).stream())
                 .findFirst();
@@ -45,8 +45,9 @@ final class BrightspaceNaming implements DownloadNaming {
                 .filter(owner -> named.isEmpty() ? owner.answersTo(name) : named.contains(owner))
                 .toList();
         // A roster without numeric ids cannot contradict a number. An unknown word may be part of another name.
-        boolean onlyName = login.matches("\\d+") && roster.learners().stream().noneMatch(Learner::hasNumber);
-        return Optional.of(NameMatch.of(onlyName ? named : agreeing)).filter(NameMatch::isSure);
+        boolean ignoresNumber =
+                login.matches("\\d+") && roster.learners().stream().noneMatch(Learner::hasNumber);
+        return Optional.of(NameMatch.of(ignoresNumber ? named : agreeing)).filter(NameMatch::isSure);
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class CanvasDownloadDetector {
 
-    /** Canvas's numbers are longer than those of labs and teams. */
+    /** Canvas's user ids and upload ids have more digits than the number of a lab or a team. */
     private static final int NUMBER_DIGITS_MIN = 3;
 
     /** One learner is unlikely to hand in this many separate pieces of work. */
@@ -36,22 +36,22 @@ final class CanvasDownloadDetector {
         this.roster = roster;
     }
 
-    /** The parsed names, by entry. Entries that a person has named are left out. */
+    /** The parsed names, by entry. Empty if the folder is no Canvas download. */
     static Map<String, DownloadName> of(List<String> entries, Optional<Roster> roster) {
-        CanvasDownloadDetector naming = new CanvasDownloadDetector(roster);
-        Map<String, DownloadName> names = naming.asCanvas(entries);
-        return naming.isCanvas(names, entries.size() - names.size()) ? names : Map.of();
+        CanvasDownloadDetector detector = new CanvasDownloadDetector(roster);
+        Map<String, DownloadName> names = detector.likeliestParses(entries);
+        return detector.isCanvas(names, entries.size() - names.size()) ? names : Map.of();
     }
 
     /** The most likely parse of each entry that can be a Canvas name. */
-    private Map<String, DownloadName> asCanvas(List<String> entries) {
-        Map<String, List<DownloadName>> readings =
+    private Map<String, DownloadName> likeliestParses(List<String> entries) {
+        Map<String, List<DownloadName>> parses =
                 entries.stream().collect(Collectors.toMap(Function.identity(), CanvasNaming::readings));
-        Set<String> certain = readings.values().stream()
+        Set<String> certain = parses.values().stream()
                 .filter(all -> all.size() == 1)
                 .map(all -> all.get(0).submission())
                 .collect(Collectors.toSet());
-        Map<String, Long> uploads = readings.values().stream()
+        Map<String, Long> uploads = parses.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(DownloadName::upload, Collectors.counting()));
         Comparator<DownloadName> likelihood = Comparator.comparing(this::isConfirmed)
@@ -61,26 +61,27 @@ final class CanvasDownloadDetector {
                 .thenComparing(name -> name.id().orElse("").length() >= NUMBER_DIGITS_MIN)
                 .thenComparing(this::hasIdOfRoster);
         Map<String, DownloadName> best = new TreeMap<>();
-        readings.forEach((entry, all) -> all.stream().max(likelihood).ifPresent(name -> best.put(entry, name)));
+        parses.forEach((entry, all) -> all.stream().max(likelihood).ifPresent(name -> best.put(entry, name)));
         return best;
     }
 
     /** @param plainEntries how many entries cannot be Canvas's */
-    private boolean isCanvas(Map<String, DownloadName> readings, int plainEntries) {
-        boolean looksSo = looksLikeCanvas(readings.values(), plainEntries);
+    private boolean isCanvas(Map<String, DownloadName> parses, int plainEntries) {
+        boolean namesLookLikeCanvas = looksLikeCanvas(parses.values(), plainEntries);
         long confirmed = 0;
         long refuted = 0;
-        for (Map.Entry<String, DownloadName> reading : readings.entrySet()) {
-            if (isConfirmed(reading.getValue()) || looksSo && hasIdOfRoster(reading.getValue())) {
+        for (Map.Entry<String, DownloadName> parse : parses.entrySet()) {
+            if (isConfirmed(parse.getValue()) || namesLookLikeCanvas && hasIdOfRoster(parse.getValue())) {
                 confirmed++;
-            } else if (fitsAsTypedName(reading.getKey())) {
+            } else if (fitsAsTypedName(parse.getKey())) {
                 refuted++;
             }
         }
         // A tie goes to Canvas: read as a plain name, the part that a learner chose could name a classmate.
-        return 2 * refuted <= readings.size() && (looksSo || confirmed >= Math.max(1, refuted));
+        return 2 * refuted <= parses.size() && (namesLookLikeCanvas || confirmed >= Math.max(1, refuted));
     }
 
+    /** Whether the parse is anonymous, or its name belongs to a learner or team on the roster. */
     private boolean isConfirmed(DownloadName name) {
         return name.id().isEmpty()
                 || owners(name).anyMatch(learner -> learner.answersTo(name.learner()))
@@ -118,7 +119,7 @@ final class CanvasDownloadDetector {
                 .collect(Collectors.groupingBy(
                         DownloadName::id, Collectors.mapping(DownloadName::learner, Collectors.toSet())));
         long plausible = all.stream().collect(Collectors.groupingBy(DownloadName::learner)).values().stream()
-                .filter(own -> worksIn(own) < (2 * own.size() > all.size() ? 2 : IMPLAUSIBLE_WORKS_MIN))
+                .filter(own -> countWorks(own) < (2 * own.size() > all.size() ? 2 : IMPLAUSIBLE_WORKS_MIN))
                 .flatMap(List::stream)
                 .filter(name -> name.upload().length() >= NUMBER_DIGITS_MIN)
                 .filter(name -> name.id().isEmpty() || namesOfId.get(name.id()).size() == 1)
@@ -127,7 +128,7 @@ final class CanvasDownloadDetector {
     }
 
     /** How many separate pieces of work these files are. The sources and copies of one solution count once. */
-    private static long worksIn(List<DownloadName> uploads) {
+    private static long countWorks(List<DownloadName> uploads) {
         List<DownloadName> code = uploads.stream()
                 .filter(name -> !DOCUMENT.matcher(fileOf(name)).matches())
                 .toList();

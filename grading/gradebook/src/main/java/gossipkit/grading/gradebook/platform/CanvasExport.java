@@ -22,14 +22,14 @@ public record CanvasExport(Table table) implements RosterFormat {
 
     static Optional<RosterFormat> recognise(Table table) {
         CanvasExport export = new CanvasExport(table);
-        // A plain table may have any one of these.
-        long signs = Stream.of(
+        // Two of these three traits are required, since an ordinary table may have one by chance.
+        long canvasTraits = Stream.of(
                         export.has(SECTION),
                         table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()),
                         export.pointsPossible().isPresent())
                 .filter(Boolean::booleanValue)
                 .count();
-        return export.has(PersonColumns.ID) && export.has(STUDENT) && signs > 1
+        return export.has(PersonColumns.ID) && export.has(STUDENT) && canvasTraits > 1
                 ? Optional.of(export)
                 : Optional.empty();
     }
@@ -55,7 +55,7 @@ public record CanvasExport(Table table) implements RosterFormat {
     @Override
     public MarkColumn column(String assignment) {
         AssignmentColumns columns = new AssignmentColumns(table, ASSIGNMENT);
-        int index = columns.find(assignment).orElseThrow(() -> columns.unclear(assignment, List.of()));
+        int index = columns.find(assignment).orElseThrow(() -> columns.noSingleMatchError(assignment, List.of()));
         InputRow possible = pointsPossible()
                 .orElseThrow(() -> new UsageError(table.source()
                         + " has no row Points Possible, so the maximum is unknown: export the gradebook again"));
@@ -65,7 +65,7 @@ public record CanvasExport(Table table) implements RosterFormat {
         return new MarkColumn(index, name, key, Optional.of(MarkColumn.maximumIn(possible, index)));
     }
 
-    /** Canvas would also import the other assignments, as they were on the day of the export. */
+    /** Leaves out the other assignments, or the import would reset their marks to the day of the export. */
     @Override
     public List<Integer> writtenColumns(MarkColumn marks) {
         return columnsAndMarks(Stream.concat(PersonColumns.ALL.stream(), Stream.of(SECTION, CANVAS_IDS)), marks);

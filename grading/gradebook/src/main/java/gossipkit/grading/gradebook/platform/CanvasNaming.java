@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 /** Parses Canvas's names: {@code byronada_LATE_4711_99001_Gate-1.java}, {@code LATE_anon_Xy7Qp_99001_Gate.java}. */
 final class CanvasNaming implements DownloadNaming {
 
-    private static final String HIDDEN = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
+    private static final String ANONYMOUS_NAME = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
     private static final String ID = "(?<late>_LATE|_late)?_(?<id>\\d+)";
     private static final String UPLOAD = "_(?<upload>\\d+)_(?<file>.+)";
     private static final String TEXT = "_(?<upload>)(?<file>text|link)\\.html";
 
-    private static final Pattern ANONYMOUS = Pattern.compile("(?s)" + HIDDEN + UPLOAD);
+    private static final Pattern ANONYMOUS = Pattern.compile("(?s)" + ANONYMOUS_NAME + UPLOAD);
     private static final Pattern NAMED = Pattern.compile("(?s)(?<name>.*?)" + ID + UPLOAD);
-    private static final Pattern ANONYMOUS_TEXT = Pattern.compile(HIDDEN + TEXT);
+    private static final Pattern ANONYMOUS_TEXT = Pattern.compile(ANONYMOUS_NAME + TEXT);
     private static final Pattern NAMED_TEXT = Pattern.compile("(?<name>.*?)" + ID + TEXT);
 
     /** {@code team_1_4713_99001_Gate.java}. Canvas lets a number stand between underscores only at a name's end. */
-    private static final Pattern NUMBERED = Pattern.compile("(?s)(?<name>(?>.*?_\\d+(?=_)))" + ID + UPLOAD);
+    private static final Pattern NAME_WITH_NUMBER = Pattern.compile("(?s)(?<name>(?>.*?_\\d+(?=_)))" + ID + UPLOAD);
 
     @Override
     public Optional<DownloadName> read(String entry) {
@@ -51,21 +51,21 @@ final class CanvasNaming implements DownloadNaming {
 
     /** All possible parses of an upload's name, starting with the one that has the shortest learner name. */
     static List<DownloadName> readings(String entry) {
-        return readings(entry, ANONYMOUS, NAMED, NUMBERED);
+        return readings(entry, ANONYMOUS, NAMED, NAME_WITH_NUMBER);
     }
 
     private static List<DownloadName> readings(String entry, Pattern anonymous, Pattern... named) {
-        Matcher hidden = anonymous.matcher(entry);
-        if (hidden.matches()) {
-            String name = hidden.group("name");
-            Optional<String> file = Optional.of(hidden.group("file"));
+        Matcher unnamed = anonymous.matcher(entry);
+        if (unnamed.matches()) {
+            String name = unnamed.group("name");
+            Optional<String> file = Optional.of(unnamed.group("file"));
             return List.of(
-                    new DownloadName(LearningPlatform.CANVAS, name, name, Optional.empty(), file, attempt(hidden)));
+                    new DownloadName(LearningPlatform.CANVAS, name, name, Optional.empty(), file, attempt(unnamed)));
         }
-        int moodle = entry.indexOf(MoodleNaming.MARK);
+        int moodleMarkerIndex = entry.indexOf(MoodleNaming.MARK);
         return Stream.of(named)
                 .map(pattern -> pattern.matcher(entry))
-                .filter(parts -> parts.matches() && (moodle < 0 || moodle >= parts.start("file")))
+                .filter(parts -> parts.matches() && (moodleMarkerIndex < 0 || moodleMarkerIndex >= parts.start("file")))
                 .map(parts -> DownloadName.of(LearningPlatform.CANVAS, parts, attempt(parts)))
                 .distinct()
                 .toList();

@@ -15,7 +15,7 @@ public final class CommentHtml {
     private static final Pattern PARAGRAPHS = Pattern.compile("(?s)<p[ >].*</p>");
     private static final Pattern BETWEEN_PARAGRAPHS = Pattern.compile("\\s{3,}|[\\r\\n]+");
     private static final Pattern TAG = Pattern.compile("</?\\p{Alpha}[^>]*>");
-    private static final Pattern REFERENCE = Pattern.compile("&(lt|amp|#\\d+);");
+    private static final Pattern CHARACTER_REFERENCE = Pattern.compile("&(lt|amp|#\\d+);");
 
     private CommentHtml() {}
 
@@ -24,7 +24,7 @@ public final class CommentHtml {
         if (PARAGRAPHS.matcher(cell).matches()) {
             return cell;
         }
-        boolean isEscaped = REFERENCE.matcher(cell).find() && !cell.contains("<");
+        boolean isEscaped = CHARACTER_REFERENCE.matcher(cell).find() && !cell.contains("<");
         List<String> paragraphs = BETWEEN_PARAGRAPHS
                 .splitAsStream(isEscaped ? cell : ofText(cell))
                 .filter(paragraph -> !paragraph.isBlank())
@@ -34,7 +34,7 @@ public final class CommentHtml {
                 : paragraphs.stream().map(text -> "<p>" + text + "</p>").collect(Collectors.joining("   "));
     }
 
-    /** What {@link #ofCell} may give for an imported line. Moodle 5 exports {@code Set<Dot>} as {@code Set}. */
+    /** The forms that a line may have after import, export and {@link #ofCell}. Moodle 5 drops tag-like text. */
     public static Stream<String> exportedForms(String line) {
         return Stream.of(line, withoutTags(line), withoutTags(line + "</p>"))
                 .map(String::strip)

@@ -28,7 +28,7 @@ public interface DownloadNaming {
         return Optional.empty();
     }
 
-    /** Whether the entry is an index file, which lists the other entries. */
+    /** Whether the entry is the platform's own list of the submissions. */
     default boolean isIndex(String entry) {
         return false;
     }

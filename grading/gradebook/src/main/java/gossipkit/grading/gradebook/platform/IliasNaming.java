@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class IliasNaming implements DownloadNaming {
 
     private static final Pattern FOLDER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
-    private static final Pattern LATE = Pattern.compile("(?i)^(Late.Submission|Versp.{1,2}tete.Abgabe).-.(?=.)");
+    private static final Pattern LATE_PREFIX = Pattern.compile("(?i)^(Late.Submission|Versp.{1,2}tete.Abgabe).-.(?=.)");
 
     @Override
     public Optional<DownloadName> read(String entry) {
@@ -25,29 +25,29 @@ final class IliasNaming implements DownloadNaming {
                         DownloadName.Attempt.UNKNOWN));
     }
 
-    /** People type such names too, but with a year or student number. So most numbers must be distinct and unknown. */
+    /** People type such names too, with a year or student id. So most numbers must differ and be off the roster. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = DownloadNaming.super.read(entries, roster);
-        long internal = names.keySet().stream()
+        long distinctUnknownNumbers = names.keySet().stream()
                 .map(entry -> entry.substring(entry.lastIndexOf('_') + 1))
                 .filter(number ->
                         roster.stream().allMatch(known -> known.withId(number).isEmpty()))
                 .distinct()
                 .count();
-        return internal > Math.max(1, entries.size() / 2) ? names : Map.of();
+        return distinctUnknownNumbers > Math.max(1, entries.size() / 2) ? names : Map.of();
     }
 
     @Override
     public Optional<DownloadName> readInside(DownloadName folder, String file) {
-        String given = LATE.matcher(file).replaceFirst("");
-        DownloadName.Attempt attempt = new DownloadName.Attempt("", Optional.empty(), !given.equals(file));
+        String originalName = LATE_PREFIX.matcher(file).replaceFirst("");
+        DownloadName.Attempt attempt = new DownloadName.Attempt("", Optional.empty(), !originalName.equals(file));
         return Optional.of(new DownloadName(
                 LearningPlatform.ILIAS,
                 folder.submission(),
                 folder.learner(),
                 folder.id(),
-                Optional.of(given),
+                Optional.of(originalName),
                 attempt));
     }
 

@@ -18,30 +18,30 @@ public enum LearningPlatform {
 
     private final String title;
     private final DownloadNaming naming;
-    private final Function<Table, Optional<RosterFormat>> gradebook;
+    private final Function<Table, Optional<RosterFormat>> rosterRecogniser;
 
-    LearningPlatform(String title, DownloadNaming naming, Function<Table, Optional<RosterFormat>> gradebook) {
+    LearningPlatform(String title, DownloadNaming naming, Function<Table, Optional<RosterFormat>> rosterRecogniser) {
         this.title = title;
         this.naming = naming;
-        this.gradebook = gradebook;
+        this.rosterRecogniser = rosterRecogniser;
     }
 
     /** The parsed names, by entry. Each platform reads the entries that those before it have left. */
     public static Map<String, DownloadName> namesOf(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = new TreeMap<>();
         for (LearningPlatform platform : values()) {
-            List<String> left =
+            List<String> unparsed =
                     entries.stream().filter(entry -> !names.containsKey(entry)).toList();
-            names.putAll(platform.naming.read(left, roster));
+            names.putAll(platform.naming.read(unparsed, roster));
         }
         return names;
     }
 
-    /** Parses one name. The entry may be copied from a download, so only neighbours of the same form matter. */
-    public static Optional<DownloadName> nameOf(String entry, List<String> beside) {
+    /** Parses one name. It may be copied out of a download, so only siblings in the same format are considered. */
+    public static Optional<DownloadName> nameOf(String entry, List<String> siblings) {
         Stream<String> others = Stream.of(values())
                 .filter(platform -> platform.fits(entry))
-                .flatMap(platform -> beside.stream().filter(platform::fits));
+                .flatMap(platform -> siblings.stream().filter(platform::fits));
         List<String> alike = Stream.concat(Stream.of(entry), others).distinct().toList();
         return Optional.ofNullable(namesOf(alike, Optional.empty()).get(entry));
     }
@@ -49,7 +49,7 @@ public enum LearningPlatform {
     /** The format of the platform that has written the table, or else that of a plain table. */
     public static RosterFormat formatOf(Table table) {
         return Stream.of(values())
-                .flatMap(platform -> platform.gradebook.apply(table).stream())
+                .flatMap(platform -> platform.rosterRecogniser.apply(table).stream())
                 .findFirst()
                 .orElseGet(() -> new PlainRoster(table));
     }

@@ -37,7 +37,7 @@ public record MarkColumn(
     /** The text of the cell for a mark. */
     public String cell(Points points, boolean passed) {
         return scale.map(items -> items.item(passed))
-                .orElseGet(() -> scaled(points).toPlainString());
+                .orElseGet(() -> scaledToMaximum(points).toPlainString());
     }
 
     /** Whether a cell of the roster equals a mark that the kit wrote, allowing for the platform's rounding. */
@@ -51,12 +51,11 @@ public record MarkColumn(
         return shown.get().compareTo(exact.get().setScale(places, RoundingMode.HALF_UP)) == 0;
     }
 
-    /** Scales points out of 100 to this column's maximum. */
-    private BigDecimal scaled(Points points) {
+    private BigDecimal scaledToMaximum(Points points) {
         BigDecimal percent = BigDecimal.valueOf(points.tenths(), 1);
-        return maximum.map(all -> all.multiply(percent)
+        return maximum.map(worth -> worth.multiply(percent)
                         .movePointLeft(2)
-                        .setScale(Math.max(DECIMALS_MIN, all.scale()), RoundingMode.HALF_UP))
+                        .setScale(Math.max(DECIMALS_MIN, worth.scale()), RoundingMode.HALF_UP))
                 .orElse(percent);
     }
 

@@ -33,7 +33,7 @@ public final class MoodleNaming implements DownloadNaming {
     private static final Pattern UPLOAD = Pattern.compile(AUTHOR + "file_?(?<file>.+)?");
     private static final Pattern TEXT = Pattern.compile(AUTHOR + "onlinetext(?<file>.+)?");
 
-    /** The end of Canvas's names is the learner's choice, and may look like Moodle's. */
+    /** Rejects Canvas's names: they end in the learner's own file name, which may imitate Moodle's format. */
     @Override
     public Optional<DownloadName> read(String entry) {
         return match(UPLOAD, entry).filter(any -> CanvasNaming.readings(entry).isEmpty());
@@ -51,7 +51,7 @@ public final class MoodleNaming implements DownloadNaming {
     }
 
     /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */
-    static String spellingOf(String team) {
+    static String inFileName(String team) {
         return team.replace("&", "amp;").replace("<", "lt;").replace(">", "gt;").replaceAll("[\"'`|:/\\\\]", "");
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record MoodleWorksheet(Table table) implements RosterFormat {
 
     /** The column's id in the export record. One is enough, since learners' numbers differ between assignments. */
-    private static final String KEY = "Moodle";
+    private static final String RECORD_ID = "Moodle";
 
     /** Matches Moodle's word, normalised, for a learner whose name it hides. */
     private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
@@ -96,7 +96,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
         int column = table.indexOf(MAXIMUM);
         if (column < 0 && table.indexOf(SCALE) >= 0) {
             PassScale scale = PassScale.of(table.rows().get(0), table.indexOf(SCALE));
-            return new MarkColumn(grade, table.header().get(grade), KEY, Optional.empty(), 0, Optional.of(scale));
+            return new MarkColumn(grade, table.header().get(grade), RECORD_ID, Optional.empty(), 0, Optional.of(scale));
         }
         if (column < 0) {
             throw new UsageError(table.source() + " has no column Maximum grade or Scale: grade this assignment in"
@@ -114,7 +114,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
         return new MarkColumn(
                 grade,
                 table.header().get(grade),
-                KEY,
+                RECORD_ID,
                 Optional.of(maximum),
                 first.number(column).scale(),
                 Optional.empty());
@@ -169,7 +169,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
                 .max(Comparator.naturalOrder());
     }
 
-    /** A site may rename any header. Learners' text and comments, which may mention dates, come after the grade. */
+    /** The header of a cell that may hide a later due date. Sites rename headers; free text follows the grade. */
     @Override
     public Optional<String> unreadDueDateOf(Learner learner, LocalDateTime due) {
         if (isUnreadable(cell(learner, dueColumn()))) {
@@ -196,10 +196,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
         return PlatformDate.in(time).isEmpty() && !NormalizedWords.key(time).isEmpty();
     }
 
-    /**
-     * Whether marks must be released. In each language, only the workflow's column can stand between the maximum and
-     * {@link #CHANGEABLE}.
-     */
+    /** Whether marks must be released. In any language, only that column stands between maximum and CHANGEABLE. */
     public boolean hasWorkflow() {
         int maximum = Math.max(table.indexOf(MAXIMUM), table.indexOf(SCALE));
         return has(WORKFLOW) || table.indexOf(CHANGEABLE) == maximum + 2;

@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Looks up learners or teams by name, ignoring case, accents and punctuation. But a gap before a number counts: "104
+ * Looks up learners or teams by name, ignoring case, accents and punctuation. A separator before a number counts: "104
  * (1)" is a second copy from learner 104, and not from 1041.
  */
 final class NameIndex<T> {
 
-    private final Pattern gap;
+    private final Pattern significantSeparator;
     private final Map<String, Set<T>> byKey = new HashMap<>();
 
-    private NameIndex(String gap) {
-        this.gap = Pattern.compile(gap);
+    private NameIndex(String significantSeparator) {
+        this.significantSeparator = Pattern.compile(significantSeparator);
     }
 
     /** An index in which "wei-1" is not the login "wei1". */
@@ -33,7 +33,7 @@ final class NameIndex<T> {
     }
 
     void add(String name, T value) {
-        for (String key : List.of(NormalizedWords.key(name), keyWithGaps(name))) {
+        for (String key : List.of(NormalizedWords.key(name), keyWithSeparators(name))) {
             if (!key.isEmpty()) {
                 byKey.computeIfAbsent(key, first -> new LinkedHashSet<>()).add(value);
             }
@@ -42,11 +42,12 @@ final class NameIndex<T> {
 
     /** The values with that name, in the order in which they were added. */
     List<T> find(String name) {
-        return List.copyOf(byKey.getOrDefault(keyWithGaps(name), Set.of()));
+        return List.copyOf(byKey.getOrDefault(keyWithSeparators(name), Set.of()));
     }
 
-    private String keyWithGaps(String name) {
-        return gap.splitAsStream(name)
+    private String keyWithSeparators(String name) {
+        return significantSeparator
+                .splitAsStream(name)
                 .map(NormalizedWords::key)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));

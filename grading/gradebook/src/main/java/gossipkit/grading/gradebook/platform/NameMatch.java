@@ -34,11 +34,7 @@ public record NameMatch(List<Learner> learners, Optional<String> doubt) {
         return doubt.isEmpty();
     }
 
-    /**
-     * Matches the team's members instead, if the name fits one team and nobody else.
-     *
-     * @param teams all teams with the name; if there are none, this match is returned
-     */
+    /** Also considers the teams with that name. The result is sure if they are one team and no other learner fits. */
     public NameMatch orTeam(List<Team> teams) {
         if (teams.isEmpty()) {
             return this;

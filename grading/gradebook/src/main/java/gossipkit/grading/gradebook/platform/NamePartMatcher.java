@@ -31,7 +31,7 @@ public final class NamePartMatcher {
 
     private static final Pattern TOO_SHORT = Pattern.compile("\\p{ASCII}|\\d.|.\\d");
 
-    private static final int RUN_PARTS_MAX = 10;
+    private static final int PARTS_PER_HIT_MAX = 10;
     private static final int SHARING_NAMES_MIN = 3;
 
     private final Roster roster;
@@ -44,7 +44,7 @@ public final class NamePartMatcher {
     private final Map<String, List<Learner>> hits = new LinkedHashMap<>();
 
     /** The parts that match no learner, and are not {@link #sharedBy shared by} most submissions. */
-    private final List<String> rest = new ArrayList<>();
+    private final List<String> unmatchedParts = new ArrayList<>();
 
     NamePartMatcher(Roster roster, String name, Set<String> shared) {
         this.roster = roster;
@@ -54,7 +54,7 @@ public final class NamePartMatcher {
         this.words = parts.stream().map(MatchResult::group).toList();
         int covered = 0;
         for (int from = 0; from < parts.size(); from++) {
-            for (int to = Math.min(parts.size(), from + RUN_PARTS_MAX); to > Math.max(from, covered); to--) {
+            for (int to = Math.min(parts.size(), from + PARTS_PER_HIT_MAX); to > Math.max(from, covered); to--) {
                 List<Learner> found = lookUp(from, to);
                 if (!found.isEmpty()) {
                     hits.put(text(from, to), found);
@@ -62,7 +62,7 @@ public final class NamePartMatcher {
                 }
             }
             if (from >= covered && !isShared(from, from + 1)) {
-                rest.add(words.get(from));
+                unmatchedParts.add(words.get(from));
             }
         }
     }
@@ -90,12 +90,12 @@ public final class NamePartMatcher {
             return roster.withExactly(text);
         }
         return roster.withNameOrId(text).stream()
-                .filter(learner -> spells(text, to - from, learner))
+                .filter(learner -> isGenuineMatch(text, to - from, learner))
                 .toList();
     }
 
     /** Rejects chance matches: "lab-a-berg" is not the login "aberg", and not every Max owns max@uni.example. */
-    private boolean spells(String text, int length, Learner learner) {
+    private boolean isGenuineMatch(String text, int length, Learner learner) {
         String key = NormalizedWords.key(text);
         Stream<String> ids = length > 1 ? learner.idsAndLogins() : learner.ids().stream();
         return length == 1 && !roster.hasNameWord(key)
@@ -127,10 +127,10 @@ public final class NamePartMatcher {
     /** Whether the name has only shared parts and the lab's name. The template "lab-2" is not team 2's work. */
     private boolean namesOnlyTheLab() {
         return words.stream().distinct().count() == words.size()
-                && words.stream().allMatch(this::isCommon);
+                && words.stream().allMatch(this::isSharedOrLabWord);
     }
 
-    private boolean isCommon(String word) {
+    private boolean isSharedOrLabWord(String word) {
         return shared.contains(word) || roster.teams().isOfLab(word);
     }
 
@@ -140,7 +140,7 @@ public final class NamePartMatcher {
         for (int from = 0; from < words.size(); from++) {
             for (int to = from + 1; to <= words.size(); to++) {
                 if (Stream.concat(words.stream().limit(from), words.stream().skip(to))
-                        .allMatch(this::isCommon)) {
+                        .allMatch(this::isSharedOrLabWord)) {
                     teams.addAll(roster.teams().named(text(from, to)));
                 }
             }
@@ -169,8 +169,9 @@ public final class NamePartMatcher {
         NameMatch match = hits.keySet().stream().anyMatch(NamePartMatcher::hasDigit)
                 ? learnerOrLastTeam()
                 : NameMatch.of(List.of());
-        return match.isSure() && !mentions(match.learners().get(0))
-                ? NameMatch.unclear(match.learners(), onlyIdOf(match.learners().get(0)))
+        return match.isSure() && !hasNameWordOf(match.learners().get(0))
+                ? NameMatch.unclear(
+                        match.learners(), onlyIdDoubt(match.learners().get(0)))
                 : match;
     }
 
@@ -181,35 +182,38 @@ public final class NamePartMatcher {
                         || learner.nameWords().contains(NormalizedWords.key(hit.getKey())));
     }
 
+    /** Why the name may not mean this learner, although every hit fits; empty if there is no doubt. */
     private Optional<String> doubtAbout(Learner learner) {
         boolean hasId =
                 hits.keySet().stream().anyMatch(text -> roster.withId(text).contains(learner));
         String has = (hasId ? "has the id of " : "has the name of ") + learner.name();
         List<String> own =
                 NormalizedWords.of(learner.name() + " " + learner.name().replaceAll("(?iu)[äöü]", "$0e"));
-        if (wordsOf(rest.stream()).anyMatch(word -> roster.hasNameWord(word) && !own.contains(word))) {
+        if (wordsOf(unmatchedParts.stream()).anyMatch(word -> roster.hasNameWord(word) && !own.contains(word))) {
             return Optional.of(has + ", but also somebody else's name");
         }
-        boolean otherNumber = rest.stream().anyMatch(NamePartMatcher::isIdLike);
+        boolean otherNumber = unmatchedParts.stream().anyMatch(NamePartMatcher::isIdLike);
         boolean otherAddress = name.contains("@") && hasAddress(learner.ids()) && !hasAddress(hits.keySet());
         if (otherAddress || otherNumber && !hasId && learner.hasNumber()) {
             return Optional.of(has + ", but another " + (otherAddress ? "e-mail address" : "id"));
         }
-        return mentions(learner) || !mayBeChance(otherNumber) ? Optional.empty() : Optional.of(onlyIdOf(learner));
+        return hasNameWordOf(learner) || !mayBeChance(otherNumber)
+                ? Optional.empty()
+                : Optional.of(onlyIdDoubt(learner));
     }
 
-    /** Whether only a number fits, which may as well be that of a year, a team or an upload. */
+    /** Whether the only hits are numbers that could also be a year, a team number or an upload id. */
     private boolean mayBeChance(boolean otherNumber) {
-        boolean ofTeam = !Collections.disjoint(NormalizedWords.of(name), PersonColumns.GROUP.keys());
+        boolean hasTeamWord = !Collections.disjoint(NormalizedWords.of(name), PersonColumns.GROUP.keys());
         return hits.keySet().stream()
-                .allMatch(text -> text.matches("\\d+") && (otherNumber || ofTeam || !isIdLike(text)));
+                .allMatch(text -> text.matches("\\d+") && (otherNumber || hasTeamWord || !isIdLike(text)));
     }
 
-    private boolean mentions(Learner learner) {
+    private boolean hasNameWordOf(Learner learner) {
         return wordsOf(words.stream()).anyMatch(learner.nameWords()::contains);
     }
 
-    private static String onlyIdOf(Learner learner) {
+    private static String onlyIdDoubt(Learner learner) {
         return "has the id of " + learner.name() + " among other text, but not the name";
     }
 

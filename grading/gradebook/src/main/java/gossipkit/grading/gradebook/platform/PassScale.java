@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public record PassScale(String failed, String passed) {
 
     private static final Pattern BETWEEN_ITEMS = Pattern.compile("\\s{3,}|[\\r\\n]+");
-    private static final Pattern NEGATIVE = Pattern.compile(
+    private static final Pattern FAIL_WORD = Pattern.compile(
             "not?|non|nein|nicht|pas|fail(ed)?|incomplete|unsatisfactory|durchgefallen|echec|echoue|suspenso|reprobado");
 
     /** @throws UsageError if the scale in that cell does not have two items */
@@ -24,12 +24,12 @@ public record PassScale(String failed, String passed) {
                             + " or in points, and download the worksheet again");
         }
         // Moodle wants the worst item first, but does not stop anybody from typing "Pass, Fail".
-        boolean reversed = isNegative(items.get(1)) && !isNegative(items.get(0));
+        boolean reversed = meansFailed(items.get(1)) && !meansFailed(items.get(0));
         return reversed ? new PassScale(items.get(1), items.get(0)) : new PassScale(items.get(0), items.get(1));
     }
 
-    private static boolean isNegative(String item) {
-        return NormalizedWords.of(item).stream().anyMatch(NEGATIVE.asMatchPredicate());
+    private static boolean meansFailed(String item) {
+        return NormalizedWords.of(item).stream().anyMatch(FAIL_WORD.asMatchPredicate());
     }
 
     public boolean has(String item) {

@@ -25,7 +25,7 @@ public final class PersonColumns {
     static final Column LAST_NAME =
             Column.text("Last name", "Surname", "Family name", "Nachname", "Nom de famille", "Apellidos", "Apellido");
 
-    /** These may hold the number that a platform writes into the names of downloads. */
+    /** The column that may hold the number that a platform writes into the names of downloads. */
     static final Column ID =
             Column.text("Identifier", "Identifiant", "Identificador", "ID", "Canvas user ID", "Canvas ID");
 
@@ -77,7 +77,7 @@ public final class PersonColumns {
     public static final List<Column> ALL = List.of(NAME, FULL_NAME, FIRST_NAME, LAST_NAME, ID, OTHER_ID);
 
     /** Matches an id such as 1041.0, which some programs write if a column of numbers has an empty cell. */
-    private static final Pattern NEEDLESS_DECIMAL = Pattern.compile("^(\\d+)\\.00?$");
+    private static final Pattern ID_WITH_DECIMALS = Pattern.compile("^(\\d+)\\.00?$");
 
     private final int name;
     private final int firstName;
@@ -103,9 +103,9 @@ public final class PersonColumns {
             return (first + " " + last).strip();
         }
         // Beside "Vorname", "Name" is the family name. Beside "Apellidos", "Nombre" is the given name.
-        boolean isPart = (firstName < 0 || lastName < 0)
+        boolean isPartialName = (firstName < 0 || lastName < 0)
                 && !NormalizedWords.of(whole).containsAll(NormalizedWords.of(first + last));
-        return isPart ? (first + " " + whole + " " + last).strip() : whole;
+        return isPartialName ? (first + " " + whole + " " + last).strip() : whole;
     }
 
     /** The column in which the name of that row begins; -1 if the table has none. */
@@ -135,6 +135,6 @@ public final class PersonColumns {
     }
 
     static String id(InputRow row, int column) {
-        return NEEDLESS_DECIMAL.matcher(row.cell(column)).replaceFirst("$1");
+        return ID_WITH_DECIMALS.matcher(row.cell(column)).replaceFirst("$1");
     }
 }

@@ -27,6 +27,7 @@ public final class PlatformDate {
     private static final Map<String, Integer> MONTHS = new HashMap<>();
 
     static {
+        // Maps every prefix of a month's name to its number. A prefix of two different months maps to 0.
         for (String language : List.of("en", "de", "fr", "es")) {
             for (Month month : Month.values()) {
                 String name =
@@ -41,7 +42,6 @@ public final class PlatformDate {
 
     private PlatformDate() {}
 
-    /** Formats a time for notices and reports. */
     public static String text(LocalDateTime time) {
         return time.toLocalDate() + " " + time.toLocalTime();
     }

@@ -114,7 +114,7 @@ public final class Roster {
         table.titles().forEach(title -> names.checkTitle(title, unknown));
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
         List<InputRow> rows = table.rows().stream()
-                .filter(row -> row.cell(group).isEmpty() || !names.skipsStranger(row, unknown))
+                .filter(row -> row.cell(group).isEmpty() || !names.skipsUnknownName(row, unknown))
                 .toList();
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
         for (int row = 0; row < members.size(); row++) {

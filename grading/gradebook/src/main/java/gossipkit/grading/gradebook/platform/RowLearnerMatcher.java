@@ -38,25 +38,21 @@ public final class RowLearnerMatcher {
         }
     }
 
-    /**
-     * Whether the row names somebody who is not on the roster, such as a learner who has left. If so, prints a warning.
-     *
-     * @throws UsageError if the name looks like a typo
-     */
-    public boolean skipsStranger(InputRow row, UnknownNamePolicy unknown) {
+    /** Warns and returns true if the row's name is not on the roster. Throws a {@link UsageError} for a typo. */
+    public boolean skipsUnknownName(InputRow row, UnknownNamePolicy unknown) {
         Optional<String> name = nameIn(row, columns, group);
         if (name.isEmpty() || mentionsSomebody(row)) {
             name.ifPresent(unknown::addFitted);
             return false;
         }
-        unknown.meantBy(name.get(), roster).ifPresent(meant -> {
+        unknown.correctionOf(name.get(), roster).ifPresent(meant -> {
             throw wrong(
                     row,
                     "is nobody in this cohort; did you mean " + Harmless.name(meant)
                             + "? Correct the line, or remove it");
         });
         String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
-        unknown.warn(wrong(row, cause + validNames()).getMessage());
+        unknown.warn(wrong(row, cause + validNamesAdvice()).getMessage());
         return true;
     }
 
@@ -84,7 +80,7 @@ public final class RowLearnerMatcher {
     public List<Learner> learnersIn(InputRow row) {
         NameMatch match = match(row);
         if (match.learners().isEmpty()) {
-            throw wrong(row, "is nobody in this cohort: write " + validNames());
+            throw wrong(row, "is nobody in this cohort: write " + validNamesAdvice());
         }
         if (!match.isSure()) {
             throw wrong(row, match.doubt().orElseThrow() + ": write one id or e-mail address");
@@ -92,7 +88,7 @@ public final class RowLearnerMatcher {
         return match.learners();
     }
 
-    private String validNames() {
+    private String validNamesAdvice() {
         return roster.format().isPresent()
                 ? "a name, id or e-mail address of the roster"
                 : "the name of a submission, or add --roster";
@@ -112,6 +108,7 @@ public final class RowLearnerMatcher {
                 group >= 0 ? group : name >= 0 ? name : columns.idColumns().get(0), cause);
     }
 
+    /** The learners on whom the row's name and all its known ids agree. The team cell counts only without both. */
     private NameMatch match(InputRow row) {
         String name = columns.name(row);
         List<Integer> ids = filledIds(row);
@@ -119,23 +116,23 @@ public final class RowLearnerMatcher {
             return NameMatch.of(List.of()).orTeam(roster.teams().named(row.cell(group)));
         }
         NameMatch named = name.isEmpty() ? NameMatch.of(List.of()) : byName(name);
-        List<List<Learner>> owners = ids.stream()
+        List<List<Learner>> ownersOfIds = ids.stream()
                 .map(column -> byId(row, column))
                 .filter(found -> !found.isEmpty())
                 .toList();
-        if (owners.isEmpty()) {
+        if (ownersOfIds.isEmpty()) {
             return named.isSure() && hasOtherId(named.learners().get(0), row)
                     ? NameMatch.unclear(named.learners(), "has another id on the roster")
                     : named;
         }
-        List<Learner> agreeing = owners.stream().reduce(NameMatch::common).orElseThrow().stream()
+        List<Learner> agreeing = ownersOfIds.stream().reduce(NameMatch::common).orElseThrow().stream()
                 .filter(learner -> name.isEmpty() || agrees(learner, name, named))
                 .toList();
         return agreeing.isEmpty()
                 ? NameMatch.unclear(
-                        owners.get(0),
+                        ownersOfIds.get(0),
                         "does not agree with the other cells: one of them means "
-                                + roster.labelOf(owners.get(0).get(0)))
+                                + roster.labelOf(ownersOfIds.get(0).get(0)))
                 : NameMatch.of(agreeing);
     }
 
@@ -182,7 +179,7 @@ public final class RowLearnerMatcher {
                 || !NormalizedWords.of(name).isEmpty() && learner.nameWords().containsAll(NormalizedWords.of(name));
     }
 
-    /** No id of the row is on the roster. That is a contradiction only if the roster has ids of the same kind. */
+    /** Whether the row's unknown ids contradict the learner, who has an id of the same kind (number or address). */
     private boolean hasOtherId(Learner learner, InputRow row) {
         return filledIds(row).stream()
                 .map(column -> PersonColumns.id(row, column))

@@ -8,18 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * What Moodle's worksheet says of a submission, as in {@code Submitted for grading - 2 days 3 hours late - Graded}.
- *
- * @param lateness the part that says how late it was, as Moodle has written it
- */
+/** A status in Moodle's worksheet: {@code Submitted for grading - 2 days late}. The lateness is the second part. */
 public record SubmissionStatus(State state, Optional<String> lateness) {
 
     public static final SubmissionStatus UNKNOWN = new SubmissionStatus(State.UNKNOWN, Optional.empty());
 
     private static final Pattern BETWEEN_PARTS = Pattern.compile("\\h-(?=\\h|$)");
 
-    /** An overdue assignment has a duration too, but other words around it. */
+    /** Matches "2 days late", but not the duration that Moodle shows for an overdue, missing submission. */
     private static final Pattern LATE = Pattern.compile(
             "(?iu)\\d.*\\h(late|zu spät|später|verspätet|de retard|después|tarde|de retraso)|en retard de\\h\\d.*");
 

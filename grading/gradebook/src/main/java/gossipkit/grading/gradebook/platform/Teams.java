@@ -46,7 +46,7 @@ public final class Teams {
         byMember.put(member, team);
         index.add(name, key);
         index.add(header + " " + name, key);
-        index.add(MoodleNaming.spellingOf(name), key);
+        index.add(MoodleNaming.inFileName(name), key);
     }
 
     /** Lets the lab's name stand beside a team's in the name of a submission. */
@@ -71,14 +71,14 @@ public final class Teams {
 
     public List<Team> named(String name) {
         List<Team> found = index.find(name).stream().map(byName::get).toList();
-        return found.isEmpty() && GARBLED.matcher(name).find() ? withLostLetters(name) : found;
+        return found.isEmpty() && GARBLED.matcher(name).find() ? findByGarbledName(name) : found;
     }
 
-    private List<Team> withLostLetters(String name) {
+    private List<Team> findByGarbledName(String name) {
         return byName.values().stream()
                 .filter(team -> !team.name.matches("\\p{ASCII}*"))
                 .filter(team ->
-                        Learner.asciiKey(MoodleNaming.spellingOf(team.name)).equals(Learner.asciiKey(name)))
+                        Learner.asciiKey(MoodleNaming.inFileName(team.name)).equals(Learner.asciiKey(name)))
                 .filter(team -> Learner.asciiKey(name).chars().anyMatch(Character::isLetter))
                 .toList();
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Matches a name that a person has typed, as a file name or in a table, to a learner or team on the roster. */
 public final class TypedNameMatcher {
 
-    private static final Pattern ENDING = Pattern.compile("(?i)\\.(zip|jar|java|tgz|tar|tar\\.(gz|bz2|xz)|7z|rar)$");
+    private static final Pattern EXTENSION = Pattern.compile("(?i)\\.(zip|jar|java|tgz|tar|tar\\.(gz|bz2|xz)|7z|rar)$");
     private static final Pattern WITH_NUMBER = Pattern.compile("(.+)_(\\d+)");
 
     private final Roster roster;
@@ -20,14 +20,10 @@ public final class TypedNameMatcher {
     }
 
     public static String withoutEnding(String name) {
-        return ENDING.matcher(name).replaceFirst("");
+        return EXTENSION.matcher(name).replaceFirst("");
     }
 
-    /**
-     * The author of a submission: a learner or a team.
-     *
-     * @param shared see {@link NamePartMatcher#sharedBy}
-     */
+    /** The learner or team that wrote a submission. {@code shared} comes from {@link NamePartMatcher#sharedBy}. */
     public NameMatch find(String typed, Set<String> shared) {
         return find(typed, name -> new NamePartMatcher(roster, name, shared).match());
     }
@@ -42,11 +38,11 @@ public final class TypedNameMatcher {
         List<Learner> byMail = name.contains("@") ? roster.withExactly(name) : List.of();
         NameMatch whole = NameMatch.of(byMail.isEmpty() ? roster.withNameOrId(name) : byMail)
                 .orTeam(roster.teams().named(name));
-        return whole.learners().isEmpty() ? withNumber(name).orElseGet(() -> byParts.apply(name)) : whole;
+        return whole.learners().isEmpty() ? matchNameWithNumber(name).orElseGet(() -> byParts.apply(name)) : whole;
     }
 
     /** Matches a name that is followed by a number, as in {@code Ada Byron_4711}. */
-    private Optional<NameMatch> withNumber(String name) {
+    private Optional<NameMatch> matchNameWithNumber(String name) {
         Matcher parts = WITH_NUMBER.matcher(name);
         List<Learner> named = parts.matches() ? roster.withNameOrId(parts.group(1)) : List.of();
         if (named.isEmpty()) {

@@ -51,32 +51,33 @@ public final class UnknownNamePolicy {
     }
 
     /** The learner's name or id, or the team, of which that name is probably a misspelling. */
-    Optional<String> meantBy(String name, Roster roster) {
+    Optional<String> correctionOf(String name, Roster roster) {
         if (fitted.contains(NormalizedWords.key(name))) {
             return Optional.empty();
         }
-        Map<String, String> spellings = new TreeMap<>();
+        Map<String, String> validNames = new TreeMap<>();
         for (Learner learner : roster.learners()) {
             Stream.concat(learner.nameOrders().stream(), learner.nameWords().stream())
-                    .forEach(form -> spellings.putIfAbsent(key(form), learner.name()));
+                    .forEach(form -> validNames.putIfAbsent(comparisonKey(form), learner.name()));
             Stream.of(
                             Stream.of(learner.name()),
                             learner.ids().stream(),
                             roster.teams().of(learner).map(Teams.Team::name).stream())
                     .flatMap(Function.identity())
                     .filter(form -> !form.isEmpty())
-                    .forEach(form -> spellings.put(key(form), form));
+                    .forEach(form -> validNames.put(comparisonKey(form), form));
         }
         Optional<String> meant =
-                NearestNames.misspelt(key(name), spellings.keySet()).map(spellings::remove);
+                NearestNames.misspelt(comparisonKey(name), validNames.keySet()).map(validNames::remove);
         // If ids are consecutive, each unknown id is close to several, so closeness suggests no typo.
         boolean isInSeries = name.matches(".*\\d.*")
-                && NearestNames.misspelt(key(name), spellings.keySet()).isPresent();
+                && NearestNames.misspelt(comparisonKey(name), validNames.keySet())
+                        .isPresent();
         return meant.filter(any -> !isInSeries);
     }
 
-    /** A shared domain or file ending would make all names look alike. */
-    private static String key(String name) {
+    /** Drops the e-mail domain and the file extension, which would make all names look alike. */
+    private static String comparisonKey(String name) {
         return NormalizedWords.key(TypedNameMatcher.withoutEnding(name).split("@", 2)[0]);
     }
 }

@@ -13,7 +13,7 @@ final class CellGrid {
     private final String source;
     private final Optional<Character> separator;
     private final List<Line> lines = new ArrayList<>();
-    private Optional<UsageError> defect = Optional.empty();
+    private Optional<UsageError> readError = Optional.empty();
 
     /** @param number counted from 1, as an editor or a spreadsheet shows it */
     record Line(long number, List<String> cells) {
@@ -23,20 +23,13 @@ final class CellGrid {
         }
     }
 
-    /**
-     * @param source the file, and the sheet if there is one, for messages
-     * @param separator empty for a sheet
-     */
+    /** {@code source} names the file and sheet in messages. A sheet has no separator. */
     CellGrid(String source, Optional<Character> separator) {
         this.source = source;
         this.separator = separator;
     }
 
-    /**
-     * Adds a line, unless it is empty.
-     *
-     * @return false if a limit is passed, and reading should stop
-     */
+    /** Adds a line, unless it is empty. Returns false if a limit is exceeded, and reading should stop. */
     boolean add(long number, List<String> cells) {
         if (cells.size() > Table.COLUMNS_MAX) {
             stop(new UsageError(place(number) + " has more than " + Table.COLUMNS_MAX + " columns: delete the others"));
@@ -72,18 +65,18 @@ final class CellGrid {
     }
 
     boolean isComplete() {
-        return defect.isEmpty();
+        return readError.isEmpty();
     }
 
     /** Notes why the rest cannot be read. The error is thrown only if this grid is chosen as the table. */
     void stop(UsageError why) {
-        defect = Optional.of(why);
+        readError = Optional.of(why);
     }
 
     /** @throws UsageError if reading stopped before the end */
     void requireComplete() {
-        if (defect.isPresent()) {
-            throw defect.get();
+        if (readError.isPresent()) {
+            throw readError.get();
         }
     }
 

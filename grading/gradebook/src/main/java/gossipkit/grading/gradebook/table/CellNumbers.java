@@ -17,18 +17,19 @@ public final class CellNumbers {
             "'?(?<sign>[-+]?)\\h?(?=[.,]?\\d)(?<whole>\\d{0,9})(?:[.,](?<decimals>\\d{0,30})\\d*)?(?<power>[eE][-+]?\\d\\d?)?");
 
     /** As in 1,000.00 and 1.000,00. */
-    private static final Pattern THOUSANDS =
+    private static final Pattern THOUSANDS_SEPARATOR =
             Pattern.compile("(?<=\\d)(,(?=\\d{3}\\.)|\\.(?=\\d{3},)|\\h(?=\\d{3}[.,]))");
 
     /** Signs and digits as Chinese and Japanese keyboards type them. */
-    private static final Pattern WIDE = Pattern.compile("[\uff0b-\uff19]+");
+    private static final Pattern FULL_WIDTH = Pattern.compile("[\uff0b-\uff19]+");
 
     private CellNumbers() {}
 
     /** Empty unless the cell is a number between -100,000 and 100,000. */
     public static Optional<BigDecimal> parse(String cell) {
-        String narrow = WIDE.matcher(cell).replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC));
-        String plain = THOUSANDS
+        String narrow =
+                FULL_WIDTH.matcher(cell).replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC));
+        String plain = THOUSANDS_SEPARATOR
                 .matcher(narrow)
                 .replaceFirst("")
                 .replace('\u2212', '-')

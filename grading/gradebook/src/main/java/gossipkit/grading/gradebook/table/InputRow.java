@@ -26,11 +26,7 @@ public record InputRow(String place, List<String> header, List<String> cells, St
         return CellNumbers.parse(cell(column)).orElseThrow(() -> wrong(column, "is not a number such as 2 or -7.5"));
     }
 
-    /**
-     * An error about a cell.
-     *
-     * @param cause continues a sentence that begins with the cell's content
-     */
+    /** An error about a cell. {@code cause} continues a sentence that begins with the cell's content. */
     public UsageError wrong(int column, String cause) {
         return new UsageError(place + ", column " + labelOf(column) + ": "
                 + (cell(column).isEmpty() ? "the empty cell" : quoted(cell(column))) + " " + cause + advice);

@@ -39,17 +39,14 @@ public final class Table {
                 .skip(header.index() + 1L)
                 // Files that were joined repeat their header.
                 .filter(line -> !line.cells().equals(header.names()))
-                .map(this::row)
+                .map(this::checkedRow)
                 .toList();
         if (rows.size() > ROWS_MAX) {
             throw header.grid().tooLong();
         }
     }
 
-    /**
-     * @param warnings is told if the encoding had to be guessed, or the table has no rows
-     * @throws UsageError if the file cannot be read, passes a limit, or does not have that layout
-     */
+    /** Warns of a guessed encoding or no rows. Throws a {@link UsageError} for a bad file, size or layout. */
     public static Table read(Path file, TableLayout layout, Consumer<String> warnings) {
         Table table = new Table(TableHeader.find(TableFile.grids(file, warnings), layout), layout);
         if (table.rows.isEmpty() && !layout.values().isEmpty()) {
@@ -58,11 +55,7 @@ public final class Table {
         return table;
     }
 
-    /**
-     * Reads a table that the kit itself has written.
-     *
-     * @return for each row, the cells of these columns
-     */
+    /** Reads a table that the kit itself has written, and returns each row's cells in the named columns. */
     public static List<List<String>> cellsOf(Path file, String... names) {
         List<Column> columns = Stream.of(names).map(Column::text).toList();
         Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
@@ -91,7 +84,7 @@ public final class Table {
         Stream<InputRow> above = header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))
                 .filter(line -> isData.test(rowOf(line, line.cells())))
-                .map(this::row);
+                .map(this::checkedRow);
         return Stream.concat(above, rows.stream()).toList();
     }
 
@@ -170,7 +163,8 @@ public final class Table {
                 .toList();
     }
 
-    private InputRow row(CellGrid.Line line) {
+    /** Rejects a line with too many cells, unless they are the pieces of free text in the last column. */
+    private InputRow checkedRow(CellGrid.Line line) {
         InputRow row = rowOf(line, line.cells());
         if (header.grid().separator().isEmpty()) {
             return row;

@@ -55,15 +55,15 @@ final class TableDecoder {
             return new String(bytes, Charset.forName(name));
         }
 
-        Stream<String> wordsBeyondAscii(byte[] bytes) {
+        Stream<String> nonAsciiWords(byte[] bytes) {
             return BETWEEN_WORDS
                     .splitAsStream(decode(bytes))
                     .filter(text -> text.chars().anyMatch(letter -> letter > Byte.MAX_VALUE))
                     .limit(WORDS_MAX);
         }
 
-        long plausibleWords(byte[] bytes) {
-            return wordsBeyondAscii(bytes)
+        long countPlausibleWords(byte[] bytes) {
+            return nonAsciiWords(bytes)
                     .filter(text -> word.matcher(text.toLowerCase(Locale.ROOT)).matches())
                     .count();
         }
@@ -78,8 +78,8 @@ final class TableDecoder {
         if (TextFile.isUnicode(bytes)) {
             return text;
         }
-        CodePage best = Collections.max(CODE_PAGES, Comparator.comparing(page -> page.plausibleWords(bytes)));
-        String example = best.wordsBeyondAscii(bytes).findFirst().orElseThrow();
+        CodePage best = Collections.max(CODE_PAGES, Comparator.comparing(page -> page.countPlausibleWords(bytes)));
+        String example = best.nonAsciiWords(bytes).findFirst().orElseThrow();
         warnings.accept(file + " is not UTF-8. It was read as " + best.name() + ", which gives \""
                 + Harmless.part(example, EXAMPLE_CHARS_MAX) + "\". To be sure of all names, save it as \"CSV UTF-8\"");
         return best.decode(bytes);

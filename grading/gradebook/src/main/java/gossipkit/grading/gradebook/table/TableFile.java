@@ -24,28 +24,25 @@ final class TableFile {
     /** In order of preference. The comma is late in the list, because it also occurs in names and numbers. */
     private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
 
-    private static final String ZIP = "PK\u0003\u0004";
-    private static final String OLD_OR_ENCRYPTED_WORKBOOK = "\u00d0\u00cf\u0011\u00e0";
+    private static final String ZIP_MAGIC = "PK\u0003\u0004";
+    private static final String XLS_OR_ENCRYPTED_MAGIC = "\u00d0\u00cf\u0011\u00e0";
 
     private TableFile() {}
 
-    /**
-     * @return at least one grid
-     * @throws UsageError if the file cannot be read, or is no table
-     */
+    /** Returns at least one grid. Throws a {@link UsageError} if the file cannot be read, or is no table. */
     static List<CellGrid> grids(Path file, Consumer<String> warnings) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         byte[] bytes = TextFile.bytes(
                 file, BYTES_MAX, "is larger than 20 MB, which is the limit: keep only the rows of this cohort");
-        String start = new String(bytes, 0, Math.min(bytes.length, ZIP.length()), StandardCharsets.ISO_8859_1);
-        if (start.equals(ZIP)) {
+        String start = new String(bytes, 0, Math.min(bytes.length, ZIP_MAGIC.length()), StandardCharsets.ISO_8859_1);
+        if (start.equals(ZIP_MAGIC)) {
             return Workbook.sheets(name, bytes);
         }
-        if (start.equals(OLD_OR_ENCRYPTED_WORKBOOK)) {
+        if (start.equals(XLS_OR_ENCRYPTED_MAGIC)) {
             throw new UsageError(name + " is an .xls workbook, or has a password: " + HOW_TO_SAVE + ", without one");
         }
         String text = TableDecoder.decode(name, bytes, warnings);
-        // Excel takes such a first line as the name of the separator. The line itself stays, to keep the line numbers.
+        // Excel may put "sep=;" in the first line. The line is emptied, not removed, to keep the line numbers.
         String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
         // The first separator is always tried, so that a table of one column gets a grid.
         return SEPARATORS.stream()

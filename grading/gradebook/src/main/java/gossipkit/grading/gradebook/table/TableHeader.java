@@ -23,17 +23,12 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
 
     private static final int QUOTE_CHARS_MAX = 200;
 
-    /**
-     * Finds the line that names the most columns of the layout. That also decides the separator, or the sheet.
-     *
-     * @param grids at least one
-     * @throws UsageError if a column is missing, or several sheets could be meant
-     */
+    /** Finds the line, in all grids, that names most of the layout. Refuses a missing column or an unclear sheet. */
     static TableHeader find(List<CellGrid> grids, TableLayout layout) {
         List<TableHeader> found =
                 grids.stream().flatMap(grid -> bestOf(grid, layout).stream()).toList();
         if (found.isEmpty()) {
-            return assumed(grids, layout);
+            return assumeDefaultHeader(grids, layout);
         }
         requireOneSheet(found.stream()
                 .filter(header -> layout.missingIn(header.keys()).isEmpty())
@@ -63,7 +58,7 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
     }
 
     /** Without a header, the correct separator is the one that puts fitting values into the most rows. */
-    private static TableHeader assumed(List<CellGrid> grids, TableLayout layout) {
+    private static TableHeader assumeDefaultHeader(List<CellGrid> grids, TableLayout layout) {
         if (layout.values().isEmpty()) {
             throw noHeader(
                     Collections.max(
@@ -73,10 +68,10 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
         requireOneSheet(grids);
         CellGrid best = Collections.max(
                 grids,
-                Comparator.comparing((CellGrid grid) -> fittingLines(grid, layout))
+                Comparator.comparing((CellGrid grid) -> countFittingLines(grid, layout))
                         .thenComparing(CellGrid::isComplete)
-                        .thenComparing(TableHeader::subjectChars, Comparator.reverseOrder()));
-        List<String> names = new ArrayList<>(Collections.nCopies(margin(best), ""));
+                        .thenComparing(TableHeader::firstColumnChars, Comparator.reverseOrder()));
+        List<String> names = new ArrayList<>(Collections.nCopies(emptyLeftColumns(best), ""));
         names.addAll(layout.defaultHeader());
         return new TableHeader(best, -1, names);
     }
@@ -90,8 +85,8 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
         return new UsageError(grid.source() + found + ": " + layout.advice());
     }
 
-    private static long fittingLines(CellGrid grid, TableLayout layout) {
-        int firstValue = margin(grid) + 1;
+    private static long countFittingLines(CellGrid grid, TableLayout layout) {
+        int firstValue = emptyLeftColumns(grid) + 1;
         return grid.lines().stream()
                 .filter(line -> IntStream.range(0, layout.values().size())
                         .allMatch(i -> fits(layout.values().get(i), line.cell(firstValue + i))))
@@ -102,16 +97,15 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
         return column.kind() == Column.Kind.NUMBER ? CellNumbers.parse(cell).isPresent() : !cell.isEmpty();
     }
 
-    /** The total length of the first column. Of two equally good separators, the one that splits earlier wins. */
-    private static long subjectChars(CellGrid grid) {
-        int subject = margin(grid);
+    /** Of two equally good separators, the one that splits earlier wins. */
+    private static long firstColumnChars(CellGrid grid) {
+        int subject = emptyLeftColumns(grid);
         return grid.lines().stream()
                 .mapToLong(line -> line.cell(subject).length())
                 .sum();
     }
 
-    /** How many empty columns are left of the table. */
-    private static int margin(CellGrid grid) {
+    private static int emptyLeftColumns(CellGrid grid) {
         return grid.lines().stream()
                 .mapToInt(line ->
                         (int) line.cells().stream().takeWhile(String::isEmpty).count())

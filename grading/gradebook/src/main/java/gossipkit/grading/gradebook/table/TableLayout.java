@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * The columns that an input table, such as a roster, must have. If {@code values} is not empty, the header is optional:
- * a table without a header has the first subject column, and then the values in this order.
+ * a table without a header has the first of the {@code subjects}, then the values in this order.
  *
  * @param subjects columns that say whom or what a row is about; one of them is enough
  * @param values columns that are all required

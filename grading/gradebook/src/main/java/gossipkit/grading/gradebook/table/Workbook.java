@@ -37,8 +37,8 @@ final class Workbook {
     /** Spreadsheets show 15 digits, and store 0.1 as 0.10000000000000001. */
     private static final MathContext SHOWN_DIGITS = new MathContext(15);
 
-    /** A cell beyond column ZZZ. The library would allocate all cells to its left. */
-    private static final Pattern FAR_CELL = Pattern.compile("<(\\w+:)?c\\s[^<>]*\\br\\s*=\\s*[\"'][^\"'\\d]{4}");
+    /** Such a cell is refused, because the library would allocate all cells to its left. */
+    private static final Pattern CELL_BEYOND_ZZZ = Pattern.compile("<(\\w+:)?c\\s[^<>]*\\br\\s*=\\s*[\"'][^\"'\\d]{4}");
 
     /** Parts of a number format that are printed as they are, or only set a colour. */
     private static final Pattern FORMAT_LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
@@ -52,10 +52,7 @@ final class Workbook {
         this.file = file;
     }
 
-    /**
-     * @return the sheets that are not empty, or else one empty grid
-     * @throws UsageError if it is no such workbook, or passes a limit
-     */
+    /** The non-empty sheets, or else one empty grid. Throws a {@link UsageError} for a damaged or too large file. */
     static List<CellGrid> sheets(String file, byte[] bytes) {
         try {
             Workbook workbook = new Workbook(file);
@@ -83,7 +80,8 @@ final class Workbook {
                     if (left < 0) {
                         throw tooLarge("50 MB when unpacked");
                     }
-                    if (FAR_CELL.matcher(new String(part, StandardCharsets.ISO_8859_1))
+                    if (CELL_BEYOND_ZZZ
+                            .matcher(new String(part, StandardCharsets.ISO_8859_1))
                             .find()) {
                         throw tooLarge(Table.COLUMNS_MAX + " columns");
                     }
@@ -143,7 +141,7 @@ final class Workbook {
             return "";
         }
         if (cell.getValue() instanceof BigDecimal number && Math.abs(number.scale()) < EXPONENT_MAX) {
-            return shown(number, cell);
+            return displayedText(number, cell);
         }
         if (cell.getValue() instanceof Boolean truth) {
             return truth.toString();
@@ -155,7 +153,7 @@ final class Workbook {
     }
 
     /** Dates and percentages are stored as numbers. They must not be taken for days or points. */
-    private static String shown(BigDecimal number, Cell cell) {
+    private static String displayedText(BigDecimal number, Cell cell) {
         String format = FORMAT_LITERALS
                 .matcher(Objects.toString(cell.getDataFormatString(), ""))
                 .replaceAll("");

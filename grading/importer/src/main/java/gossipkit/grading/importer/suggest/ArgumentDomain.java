@@ -31,7 +31,7 @@ final class ArgumentDomain {
     private static final int OWN_ALPHABET_MAX = 7;
 
     private static final int SIZE_MARGIN = 64;
-    private static final BigDecimal REACH_MIN = BigDecimal.valueOf(30);
+    private static final BigDecimal MAGNITUDE_MIN = BigDecimal.valueOf(30);
     private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
 
     private final List<Term> examples;
@@ -44,8 +44,8 @@ final class ArgumentDomain {
     private final IntSummaryStatistics separators;
     private final boolean isGrid;
     private final Set<String> vocabulary = new HashSet<>();
-    private final Set<String> pairs = new HashSet<>();
-    private final Set<InputNovelty> seen = EnumSet.noneOf(InputNovelty.class);
+    private final Set<String> characterClassPairs = new HashSet<>();
+    private final Set<InputNovelty> noveltiesInExamples = EnumSet.noneOf(InputNovelty.class);
     private final Map<Term, Set<InputNovelty>> cache = new HashMap<>();
 
     ArgumentDomain(Collection<Term> values, ReferenceConstants constants) {
@@ -62,7 +62,7 @@ final class ArgumentDomain {
                 .toList();
         magnitudeMax = landmarks.stream()
                 .map(BigDecimal::abs)
-                .reduce(REACH_MIN, BigDecimal::max)
+                .reduce(MAGNITUDE_MIN, BigDecimal::max)
                 .multiply(BigDecimal.TEN);
         List<String> texts =
                 examples.stream().filter(ArgumentDomain::isText).map(Term::text).toList();
@@ -78,8 +78,8 @@ final class ArgumentDomain {
         separators = texts.stream().mapToInt(ArgumentDomain::separatorsIn).summaryStatistics();
         isGrid = texts.stream().anyMatch(text -> text.lines().count() > 2)
                 && texts.stream().noneMatch(ArgumentDomain::isRagged);
-        texts.forEach(text -> pairs.addAll(pairsOf(text)));
-        examples.stream().filter(Term::isContainer).forEach(one -> seen.addAll(ofElements(one)));
+        texts.forEach(text -> characterClassPairs.addAll(pairsOf(text)));
+        examples.stream().filter(Term::isContainer).forEach(one -> noveltiesInExamples.addAll(noveltyOfElements(one)));
 
         Set<String> keywords =
                 constants.strings().stream().flatMap(StringTokens::words).collect(Collectors.toSet());
@@ -107,6 +107,7 @@ final class ArgumentDomain {
         return List.copyOf(alphabet);
     }
 
+    /** The adjacent pairs in the text's shape, with its start and end: all letters count as one, as do all digits. */
     private static List<String> pairsOf(String text) {
         String shape = "\0" + StringTokens.shape(text).replace('A', 'a') + "\0";
         return IntStream.range(1, shape.length())
@@ -123,7 +124,7 @@ final class ArgumentDomain {
         return text.lines().map(String::length).distinct().count() > 1;
     }
 
-    private static boolean isFixed(IntSummaryStatistics counts) {
+    private static boolean isConstant(IntSummaryStatistics counts) {
         return counts.getCount() >= EXAMPLES_FOR_SHAPE && counts.getMin() == counts.getMax();
     }
 
@@ -154,21 +155,23 @@ final class ArgumentDomain {
 
     /** How the value differs from all examples. Elements of a container are judged by their own domains. */
     Set<InputNovelty> noveltyOf(Term value) {
-        return value.kind() == Kind.LITERAL ? cache.computeIfAbsent(value, this::compare) : compare(value);
+        return value.kind() == Kind.LITERAL
+                ? cache.computeIfAbsent(value, this::computeNovelty)
+                : computeNovelty(value);
     }
 
-    private Set<InputNovelty> compare(Term value) {
+    private Set<InputNovelty> computeNovelty(Term value) {
         Set<InputNovelty> found = EnumSet.noneOf(InputNovelty.class);
         ReferenceConstants.numberOf(value)
                 .filter(any -> !numbers.isEmpty())
-                .flatMap(this::ofNumber)
+                .flatMap(this::noveltyOfNumber)
                 .ifPresent(found::add);
         if (value.kind() == Kind.NULL && !examples.contains(value)) {
             found.add(InputNovelty.NULL);
         } else if (sizes.getCount() > 0 && (isText(value) || value.isContainer())) {
-            found.addAll(isText(value) ? ofText(value.text()) : ofElements(value));
-            found.removeAll(seen);
-            if (isFixed(sizes) ? size(value) != sizes.getMax() : size(value) > sizes.getMax() + SIZE_MARGIN) {
+            found.addAll(isText(value) ? noveltyOfText(value.text()) : noveltyOfElements(value));
+            found.removeAll(noveltiesInExamples);
+            if (isConstant(sizes) ? size(value) != sizes.getMax() : size(value) > sizes.getMax() + SIZE_MARGIN) {
                 found.add(InputNovelty.MALFORMED);
             } else if (size(value) == 0 && sizes.getMin() > 0) {
                 found.add(InputNovelty.EMPTY);
@@ -177,7 +180,7 @@ final class ArgumentDomain {
         return found;
     }
 
-    private Optional<InputNovelty> ofNumber(BigDecimal number) {
+    private Optional<InputNovelty> noveltyOfNumber(BigDecimal number) {
         BigDecimal smallest = numbers.get(0);
 
         if (number.abs().compareTo(magnitudeMax) > 0) {
@@ -189,8 +192,8 @@ final class ArgumentDomain {
         return Optional.of(InputNovelty.LARGER).filter(any -> number.compareTo(numbers.get(numbers.size() - 1)) > 0);
     }
 
-    private Set<InputNovelty> ofText(String text) {
-        boolean hasFields = isFixed(separators) && separators.getMax() > 1;
+    private Set<InputNovelty> noveltyOfText(String text) {
+        boolean hasFields = isConstant(separators) && separators.getMax() > 1;
         if (isGrid ? isRagged(text) : hasFields && separatorsIn(text) != separators.getMax()) {
             return Set.of(InputNovelty.MALFORMED);
         } else if (!alphabet.containsAll(StringTokens.characters(text))) {
@@ -198,10 +201,12 @@ final class ArgumentDomain {
         } else if (!vocabulary.isEmpty() && !StringTokens.words(text).allMatch(vocabulary::contains)) {
             return Set.of(InputNovelty.WORD);
         }
-        return text.isEmpty() || pairs.containsAll(pairsOf(text)) ? Set.of() : Set.of(InputNovelty.PATTERN);
+        return text.isEmpty() || characterClassPairs.containsAll(pairsOf(text))
+                ? Set.of()
+                : Set.of(InputNovelty.PATTERN);
     }
 
-    private Set<InputNovelty> ofElements(Term container) {
+    private Set<InputNovelty> noveltyOfElements(Term container) {
         Set<InputNovelty> found = EnumSet.noneOf(InputNovelty.class);
         List<Term> parts = container.parts();
         boolean hasKeys = container.kind() == Kind.SET || container.kind() == Kind.MAP;
@@ -212,7 +217,7 @@ final class ArgumentDomain {
                 < parts.size()) {
             found.add(hasKeys ? InputNovelty.MALFORMED : InputNovelty.DUPLICATES);
         }
-        if (!hasKeys && !seen.contains(InputNovelty.UNSORTED)) {
+        if (!hasKeys && !noveltiesInExamples.contains(InputNovelty.UNSORTED)) {
             List<BigDecimal> values = parts.stream()
                     .flatMap(one -> ReferenceConstants.numberOf(one).stream())
                     .toList();

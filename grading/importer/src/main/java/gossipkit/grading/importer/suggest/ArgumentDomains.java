@@ -10,14 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/**
- * Holds a {@link ArgumentDomain} for each <i>place</i>: an argument position in the tests' calls, or a position inside such an
- * argument. The fuzzer for suggested tests uses it to vary values and to rate how unusual they are.
- */
+/** The fuzzer's {@link ArgumentDomain} for each <i>place</i>: an argument position, or a position inside one. */
 final class ArgumentDomains {
 
     private final Map<String, ArgumentDomain> byPlace = new HashMap<>();
-    private final Map<Term, Set<InputNovelty>> ofCalls = new HashMap<>();
+    private final Map<Term, Set<InputNovelty>> noveltyByCall = new HashMap<>();
     private final ArgumentDomain unknown;
 
     ArgumentDomains(RecordedCalls examples, ReferenceConstants constants) {
@@ -51,7 +48,7 @@ final class ArgumentDomains {
 
     Set<InputNovelty> noveltyOf(Sequence sequence) {
         Set<InputNovelty> found = EnumSet.noneOf(InputNovelty.class);
-        sequence.statements().forEach(one -> found.addAll(ofCalls.computeIfAbsent(one.call(), this::noveltyOf)));
+        sequence.statements().forEach(one -> found.addAll(noveltyByCall.computeIfAbsent(one.call(), this::noveltyOf)));
         return found;
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 final class CohortSearch {
 
-    /** The number of tests on which one submission may run into the full step limit. */
+    /** After a submission has hit the full step limit on this many tests, it gets a lower limit. */
     private static final int STOPPED_TESTS_MAX = 2;
 
     private final ComparedSubmissions cohort;
@@ -48,11 +48,11 @@ final class CohortSearch {
     }
 
     /** Finds a minimal test for each submission that differs on an input. The inputs must be sorted best first. */
-    List<FuzzedInput> witnesses(List<FuzzedInput> inputs, Predicate<Sequence> fair) {
-        forEach(
+    List<FuzzedInput> witnesses(List<FuzzedInput> inputs, Predicate<Sequence> variantsPass) {
+        forEachSubmission(
                 "comparing submissions",
                 cohort.fullMarks().keySet(),
-                (name, search) -> scan(name, search.scan(inputs), inputs.size()));
+                (name, search) -> recordDifferences(name, search.scan(inputs), inputs.size()));
         Set<Integer> contested = IntStream.range(0, inputs.size())
                 .filter(this::isContested)
                 .boxed()
@@ -66,8 +66,9 @@ final class CohortSearch {
                         .sum()));
         List<FuzzedInput> witnesses = new ArrayList<>();
         try (SequenceProcess majority = typical.map(this::open).orElse(null)) {
-            Predicate<Sequence> uncontested = majority == null ? fair : fair.and(test -> oracle.passes(majority, test));
-            forEach("minimising", differences.keySet(), (name, search) -> {
+            Predicate<Sequence> uncontested =
+                    majority == null ? variantsPass : variantsPass.and(test -> oracle.passes(majority, test));
+            forEachSubmission("minimising", differences.keySet(), (name, search) -> {
                 List<FuzzedInput> own = new ArrayList<>();
                 List<FuzzedInput> common = new ArrayList<>();
                 differences
@@ -75,15 +76,15 @@ final class CohortSearch {
                         .forEach((input, answer) ->
                                 (contested.contains(input) ? common : own).add(search.upTo(inputs.get(input), answer)));
                 search.witness(own, uncontested)
-                        .or(() -> majority == null ? Optional.empty() : search.witness(own, fair))
+                        .or(() -> majority == null ? Optional.empty() : search.witness(own, variantsPass))
                         .ifPresent(witnesses::add);
-                search.witness(common, fair).ifPresent(witnesses::add);
+                search.witness(common, variantsPass).ifPresent(witnesses::add);
             });
         }
         return witnesses;
     }
 
-    private void scan(String name, List<SequenceComparison> comparisons, int inputs) {
+    private void recordDifferences(String name, List<SequenceComparison> comparisons, int inputs) {
         for (int index = 0; index < comparisons.size(); index++) {
             if (comparisons.get(index).differs()) {
                 differences.computeIfAbsent(name, first -> new TreeMap<>()).put(index, comparisons.get(index));
@@ -107,7 +108,7 @@ final class CohortSearch {
     /** Each submission's answers to the tests. A list is shorter if the submission's process was lost. */
     SortedMap<String, List<SequenceComparison>> answers(List<FuzzedInput> tests) {
         SortedMap<String, List<SequenceComparison>> answers = new TreeMap<>();
-        forEach(
+        forEachSubmission(
                 "trying the tests",
                 tests.isEmpty() ? Set.of() : cohort.fullMarks().keySet(),
                 (name, search) -> answers.put(name, search.answers(tests, STOPPED_TESTS_MAX)));
@@ -119,7 +120,7 @@ final class CohortSearch {
         return incomplete;
     }
 
-    private void forEach(String phase, Set<String> names, BiConsumer<String, DifferenceSearch> work) {
+    private void forEachSubmission(String phase, Set<String> names, BiConsumer<String, DifferenceSearch> work) {
         int done = 0;
         for (String name : names) {
             progress.accept(phase + ", " + ++done + " of " + names.size());

@@ -4,12 +4,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import java.util.Collections;
 import java.util.SortedMap;
 
-/**
- * The submissions of a cohort that the search for suggested tests compares with the reference.
- *
- * @param fullMarks the classes of each submission that has all points, by its name
- * @param others how many submissions have fewer points, or no grade
- */
+/** For suggesting tests: the submissions with full marks, by name, and the number of all other submissions. */
 public record ComparedSubmissions(SortedMap<String, CompiledSubject> fullMarks, int others) {
 
     public static final ComparedSubmissions NONE = new ComparedSubmissions(Collections.emptySortedMap(), 0);

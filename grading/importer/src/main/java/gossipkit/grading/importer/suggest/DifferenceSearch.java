@@ -23,8 +23,8 @@ final class DifferenceSearch {
     private static final int MINIMISATIONS_MAX = 4;
     private static final int TRIES_MAX = 600;
 
-    /** A slow try counts as several: one more for each time that the reference takes this many steps. */
-    private static final int STEPS_OF_TRY = 5_000;
+    /** A slow try at shrinking counts as one more try for each multiple of this many steps of the reference. */
+    private static final int STEPS_PER_TRY = 5_000;
 
     /** Most tries are limited to this multiple of the reference's steps, since an endless loop uses all it gets. */
     private static final int SHORT_LIMIT_FACTOR = 20;
@@ -63,19 +63,17 @@ final class DifferenceSearch {
         return all;
     }
 
-    /**
-     * The answers to the tests, each run in isolation. There are fewer if the implementation's process is lost.
-     *
-     * @param stopsMax after so many stops, the other tests get the short limit, at which a stop proves nothing
-     */
+    /** Runs each test alone, until the process is lost. After {@code stopsMax} limit hits, uses the short limit. */
     List<SequenceComparison> answers(List<FuzzedInput> tests, int stopsMax) {
         List<SequenceComparison> all = new ArrayList<>();
         for (FuzzedInput test : tests) {
-            boolean quick = all.stream().filter(DifferenceSearch::isStop).count() >= stopsMax;
+            // Hitting the short limit proves nothing, so such an answer counts as unknown.
+            boolean useShortLimit =
+                    all.stream().filter(DifferenceSearch::isStop).count() >= stopsMax;
             PlaySettings settings = oracle.settings(true)
-                    .limitedTo(quick ? shortLimit(oracle.stepsOf(test.sequence())) : Long.MAX_VALUE);
+                    .limitedTo(useShortLimit ? shortLimit(oracle.stepsOf(test.sequence())) : Long.MAX_VALUE);
             process.compareSome(List.of(test.sequence()), settings)
-                    .forEach(one -> all.add(quick && isStop(one) ? CUT_SHORT : one));
+                    .forEach(one -> all.add(useShortLimit && isStop(one) ? CUT_SHORT : one));
         }
         return all;
     }
@@ -88,8 +86,8 @@ final class DifferenceSearch {
         return Math.max(SHORT_LIMIT_MIN, SHORT_LIMIT_FACTOR * stepsOfReference);
     }
 
-    /** Whether the tries that hit a step limit have used up their budget for the current witness. */
-    private boolean hasLoopedEnough() {
+    /** Limits the steps that endless loops may waste while one input is being minimised. */
+    private boolean isStoppedStepBudgetSpent() {
         return stoppedSteps >= STOPS_MAX * oracle.settings(false).steps();
     }
 
@@ -98,12 +96,8 @@ final class DifferenceSearch {
         return FuzzedInput.of(input.sequence().first(difference.statement() + 1), domains, input.probes());
     }
 
-    /**
-     * Minimises the inputs, best first, and returns the first result that shows the difference reliably.
-     *
-     * @param fair what a test must satisfy besides showing the difference
-     */
-    Optional<FuzzedInput> witness(List<FuzzedInput> differing, Predicate<Sequence> fair) {
+    /** Minimises the inputs, best first. Returns the first that differs reliably, and that all variants pass. */
+    Optional<FuzzedInput> witness(List<FuzzedInput> differing, Predicate<Sequence> variantsPass) {
         int minimisations = 0;
         stoppedSteps = 0;
         for (FuzzedInput start : differing.stream()
@@ -111,9 +105,11 @@ final class DifferenceSearch {
                 .limit(CANDIDATES_MAX)
                 .toList()) {
             tries = 0;
-            if (!hasLoopedEnough() && differs(start.sequence(), start, fair, true, true)) {
+            // Confirms the difference with new static fields (alone) and the short limit. This sets "smallest".
+            if (!isStoppedStepBudgetSpent() && differs(start.sequence(), start, variantsPass, true, true)) {
                 // Resetting static fields and allowing the full step limit for each try is slow, and rarely needed.
-                Optional<FuzzedInput> test = minimal(start, fair, false).or(() -> minimal(start, fair, true));
+                Optional<FuzzedInput> test =
+                        minimal(start, variantsPass, false).or(() -> minimal(start, variantsPass, true));
                 if (test.isPresent() || ++minimisations == MINIMISATIONS_MAX) {
                     return test;
                 }
@@ -122,18 +118,20 @@ final class DifferenceSearch {
         return Optional.empty();
     }
 
-    private Optional<FuzzedInput> minimal(FuzzedInput start, Predicate<Sequence> fair, boolean alone) {
-        FuzzedInput whole = smallest;
+    /** Shrinks the input; empty if the result is unreliable. With {@code alone}, each try gets new static fields. */
+    private Optional<FuzzedInput> minimal(FuzzedInput start, Predicate<Sequence> variantsPass, boolean alone) {
+        FuzzedInput original = smallest;
         Minimiser.minimise(
                 start.sequence().statements().stream()
                         .map(one -> new ShrinkableStatement(one.id(), one.call()))
                         .toList(),
-                steps -> differs(sequenceOf(steps), smallest, fair, alone, !alone),
-                () -> tries >= TRIES_MAX || hasLoopedEnough());
+                steps -> differs(sequenceOf(steps), smallest, variantsPass, alone, !alone),
+                () -> tries >= TRIES_MAX || isStoppedStepBudgetSpent());
         FuzzedInput found = smallest;
         // Only the whole limit tells slow code from endless code.
-        boolean reliable = oracle.confirms(found.sequence()) && differs(found.sequence(), found, fair, true, false);
-        smallest = whole;
+        boolean reliable =
+                oracle.confirms(found.sequence()) && differs(found.sequence(), found, variantsPass, true, false);
+        smallest = original;
         tries = 0;
         return Optional.of(found).filter(any -> reliable);
     }
@@ -147,21 +145,26 @@ final class DifferenceSearch {
 
     /** Whether the last call shows a difference. The calls may have no {@link InputNovelty} that {@code before} lacks. */
     private boolean differs(
-            Sequence calls, FuzzedInput before, Predicate<Sequence> fair, boolean alone, boolean quick) {
+            Sequence calls,
+            FuzzedInput before,
+            Predicate<Sequence> variantsPass,
+            boolean alone,
+            boolean useShortLimit) {
         if (calls.length() == 0 || !before.novelty().containsAll(domains.noveltyOf(calls))) {
             return false;
         }
         Playback answer = oracle.answer(List.of(calls)).stream().findFirst().orElse(Playback.LOST);
-        tries += 1 + answer.steps() / STEPS_OF_TRY;
+        tries += 1 + answer.steps() / STEPS_PER_TRY;
         Sequence test = answer.sequence().assertingLast();
         if (test.length() < calls.length() || exceptions(test) > exceptions(before.sequence())) {
             return false;
         }
-        PlaySettings settings = oracle.settings(alone).limitedTo(quick ? shortLimit(answer.steps()) : Long.MAX_VALUE);
+        PlaySettings settings =
+                oracle.settings(alone).limitedTo(useShortLimit ? shortLimit(answer.steps()) : Long.MAX_VALUE);
         for (SequenceComparison one : process.compareSome(List.of(test), settings)) {
             tries += one.result() == Result.LOST ? TRIES_MAX : 0;
             stoppedSteps += isStop(one) ? settings.steps() : 0;
-            if (one.differs() && fair.test(test)) {
+            if (one.differs() && variantsPass.test(test)) {
                 smallest = FuzzedInput.of(test, domains, new BitSet());
                 return true;
             }

@@ -19,7 +19,7 @@ record FuzzedInput(
     static final Comparator<FuzzedInput> BEST_FIRST =
             Comparator.comparing(FuzzedInput::distance).thenComparingInt(FuzzedInput::size);
 
-    private static final int SIZE_OF_NODE = 3;
+    private static final int SIZE_PER_NODE = 3;
 
     static FuzzedInput of(Sequence sequence, ArgumentDomains domains, BitSet probes) {
         Set<InputNovelty> novelty = domains.noveltyOf(sequence);
@@ -31,7 +31,7 @@ record FuzzedInput(
     }
 
     private static int sizeOf(Term node) {
-        return SIZE_OF_NODE
+        return SIZE_PER_NODE
                 + (node.kind() == Term.Kind.LITERAL && !node.isFloatingPoint()
                         ? node.text().length()
                         : 0);

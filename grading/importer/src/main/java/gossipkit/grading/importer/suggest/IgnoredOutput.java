@@ -20,15 +20,16 @@ final class IgnoredOutput {
     private IgnoredOutput() {}
 
     static List<OutputLeniency> in(Collection<String> sources) {
-        List<String> calls = sources.stream().flatMap(IgnoredOutput::calls).toList();
+        List<String> callPrefixes =
+                sources.stream().flatMap(IgnoredOutput::callPrefixes).toList();
         return Stream.of(OutputLeniency.values())
-                .filter(one ->
-                        calls.stream().anyMatch(Pattern.compile(callsFor(one)).asPredicate()))
+                .filter(one -> callPrefixes.stream()
+                        .anyMatch(Pattern.compile(callPatternFor(one)).asPredicate()))
                 .toList();
     }
 
-    /** The beginning of each call, without layout. */
-    private static Stream<String> calls(String source) {
+    /** The first tokens of each call, joined without white space. */
+    private static Stream<String> callPrefixes(String source) {
         List<String> tokens = JavaLexer.tokens(source);
         return IntStream.range(0, tokens.size())
                 .filter(name -> JavaLexer.at(tokens, name + 1).equals("("))
@@ -36,7 +37,7 @@ final class IgnoredOutput {
                         String.join("", tokens.subList(name, Math.min(tokens.size(), name + TOKENS_OF_CALL))));
     }
 
-    private static String callsFor(OutputLeniency leniency) {
+    private static String callPatternFor(OutputLeniency leniency) {
         return switch (leniency) {
             // Always ignored: trailing blanks are invisible, and most learners print them.
             case TRAILING_BLANKS -> "";

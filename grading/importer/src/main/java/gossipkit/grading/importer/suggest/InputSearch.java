@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  */
 final class InputSearch {
 
-    private static final int CALLS_OF_ROUND = 8_000;
-    private static final int SIZE_OF_ROUND = 200_000;
-    private static final long STEPS_OF_ROUND = 5_000_000;
-    private static final int BATCHES_OF_ROUND = 40;
+    private static final int CALLS_PER_ROUND = 8_000;
+    private static final int SIZE_PER_ROUND = 200_000;
+    private static final long STEPS_PER_ROUND = 5_000_000;
+    private static final int BATCHES_PER_ROUND = 40;
     private static final int BATCH_SIZE = 50;
 
-    private final RandomChoices dice;
+    private final RandomChoices random;
     private final SequenceVariation variation;
     private final ArgumentDomains domains;
     private final ReferenceOracle oracle;
@@ -35,23 +35,23 @@ final class InputSearch {
     private final List<FuzzedInput> inputs = new ArrayList<>();
     private final Map<Integer, FuzzedInput> bestByProbe = new TreeMap<>();
     private final Map<BitSet, FuzzedInput> bestByPath = new LinkedHashMap<>();
-    private final List<FuzzedInput> seeds;
+    private final List<FuzzedInput> exampleInputs;
     private long calls;
     private long size;
     private long steps;
 
     InputSearch(
-            RandomChoices dice,
+            RandomChoices random,
             SequenceVariation variation,
             ArgumentDomains domains,
             ReferenceOracle oracle,
             List<Sequence> examples) {
-        this.dice = dice;
+        this.random = random;
         this.variation = variation;
         this.domains = domains;
         this.oracle = oracle;
-        play(examples);
-        seeds = List.copyOf(inputs);
+        runOnReference(examples);
+        exampleInputs = List.copyOf(inputs);
     }
 
     /** All inputs so far, in the order in which they were found. */
@@ -61,47 +61,48 @@ final class InputSearch {
 
     /** Adds inputs until a budget of calls, size or steps is spent. Each target has the probes of a line to reach. */
     void round(List<BitSet> targets) {
-        long batchSize = Math.min(BATCH_SIZE, 1 + STEPS_OF_ROUND / oracle.stepsMax());
+        long batchSize = Math.min(BATCH_SIZE, 1 + STEPS_PER_ROUND / oracle.stepsMax());
         calls = 0;
         size = 0;
         steps = 0;
         for (int batch = 0;
-                batch < BATCHES_OF_ROUND
-                        && !seeds.isEmpty()
-                        && calls < CALLS_OF_ROUND
-                        && size < SIZE_OF_ROUND
-                        && steps < STEPS_OF_ROUND;
+                batch < BATCHES_PER_ROUND
+                        && !exampleInputs.isEmpty()
+                        && calls < CALLS_PER_ROUND
+                        && size < SIZE_PER_ROUND
+                        && steps < STEPS_PER_ROUND;
                 batch++) {
-            List<List<FuzzedInput>> pools = pools(targets);
-            play(Stream.generate(() -> variation.vary(
-                            dice.of(dice.of(pools)).sequence(), dice.of(seeds).sequence()))
+            List<List<FuzzedInput>> parentPools = parentPools(targets);
+            runOnReference(Stream.generate(() -> variation.vary(
+                            random.of(random.of(parentPools)).sequence(),
+                            random.of(exampleInputs).sequence()))
                     .limit(batchSize)
                     .toList());
         }
     }
 
-    private List<List<FuzzedInput>> pools(List<BitSet> targets) {
+    private List<List<FuzzedInput>> parentPools(List<BitSet> targets) {
         List<FuzzedInput> paths = List.copyOf(bestByPath.values());
-        List<List<FuzzedInput>> pools = new ArrayList<>(List.of(seeds, paths));
+        List<List<FuzzedInput>> parentPools = new ArrayList<>(List.of(exampleInputs, paths));
         Set<BitSet> taken = new HashSet<>();
-        pools.add(bestByProbe.values().stream()
+        parentPools.add(bestByProbe.values().stream()
                 .filter(input -> taken.add(input.probes()))
                 .toList());
         if (!targets.isEmpty()) {
-            BitSet target = dice.of(targets);
-            pools.add(paths.stream()
+            BitSet target = random.of(targets);
+            parentPools.add(paths.stream()
                     .filter(input -> input.probes().intersects(target))
                     .toList());
-            pools.add(target.stream()
+            parentPools.add(target.stream()
                     .mapToObj(bestByProbe::get)
                     .filter(Objects::nonNull)
                     .toList());
         }
-        pools.removeIf(List::isEmpty);
-        return pools;
+        parentPools.removeIf(List::isEmpty);
+        return parentPools;
     }
 
-    private void play(List<Sequence> candidates) {
+    private void runOnReference(List<Sequence> candidates) {
         List<Sequence> fresh = candidates.stream()
                 .filter(one -> one.length() > 0 && tried.add(one.calls()))
                 .filter(one -> InputNovelty.distanceOf(domains.noveltyOf(one)) != InputNovelty.Distance.INVALID)

@@ -105,8 +105,8 @@ final class JavaExpressions {
 
     private String collection(Term term) {
         List<Term> parts = term.parts();
-        boolean isView = term.type().equals(Arrays.class.getName());
-        if (!isView && !term.type().isEmpty()) {
+        boolean isArraysAsList = term.type().equals(Arrays.class.getName());
+        if (!isArraysAsList && !term.type().isEmpty()) {
             Term contents =
                     Term.of(term.kind() == Kind.MAP ? Kind.MAP : Kind.LIST, "").with(parts);
             return "new " + typeOf(term) + "<>(" + (parts.isEmpty() ? "" : of(contents)) + ")";
@@ -126,7 +126,7 @@ final class JavaExpressions {
             // A varargs method would mistake this element for the whole array of arguments.
             return factory(Collections.class, "singletonList", parts);
         }
-        return isView || parts.contains(Term.NULL)
+        return isArraysAsList || parts.contains(Term.NULL)
                 ? factory(Arrays.class, "asList", parts)
                 : factory(List.class, "of", parts);
     }
@@ -155,10 +155,10 @@ final class JavaExpressions {
 
     /** The class to cast a result to, if its declared type lacks a member that the sequence uses. */
     Optional<String> castFor(Statement statement, Sequence sequence) {
-        List<Executable> makers = types.overloads(statement.call());
-        if (makers.isEmpty()
-                || !(makers.get(0) instanceof Method maker
-                        && maker.getGenericReturnType() instanceof Class<?> declared)) {
+        List<Executable> producers = types.overloads(statement.call());
+        if (producers.isEmpty()
+                || !(producers.get(0) instanceof Method producer
+                        && producer.getGenericReturnType() instanceof Class<?> declared)) {
             return Optional.empty();
         }
         return sequence.calls().stream()

@@ -8,8 +8,8 @@ import java.util.Locale;
 /** Writes the literals of suggested tests as Java source. The source is ASCII, so it compiles in any encoding. */
 final class JavaLiterals {
 
-    private static final String SPECIAL = "\b\t\n\f\r\\";
-    private static final String ESCAPED = "btnfr\\";
+    private static final String CHARS_TO_ESCAPE = "\b\t\n\f\r\\";
+    private static final String ESCAPE_LETTERS = "btnfr\\";
     private static final int PLAIN_DIGITS_MAX = 12;
 
     private JavaLiterals() {}
@@ -51,9 +51,9 @@ final class JavaLiterals {
     private static String quoted(String text, char quote) {
         StringBuilder source = new StringBuilder().append(quote);
         for (char next : text.toCharArray()) {
-            int special = (SPECIAL + quote).indexOf(next);
+            int special = (CHARS_TO_ESCAPE + quote).indexOf(next);
             if (special >= 0) {
-                source.append('\\').append((ESCAPED + quote).charAt(special));
+                source.append('\\').append((ESCAPE_LETTERS + quote).charAt(special));
             } else {
                 source.append(next < ' ' || next > '~' ? String.format(Locale.ROOT, "\\u%04x", (int) next) : next);
             }

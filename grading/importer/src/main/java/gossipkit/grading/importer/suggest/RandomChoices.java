@@ -29,7 +29,7 @@ final class RandomChoices {
     }
 
     /** A random sublist, often of one element. It is a view of the list. */
-    <T> List<T> stretchOf(List<T> all) {
+    <T> List<T> sublistOf(List<T> all) {
         if (all.isEmpty()) {
             return all;
         }
@@ -40,19 +40,19 @@ final class RandomChoices {
     /** Copies the list, and removes, repeats, reverses or replaces a sublist, or inserts a part of the donor. */
     <T> List<T> edited(List<T> original, List<T> donor) {
         List<T> edited = new ArrayList<>(original);
-        List<T> stretch = stretchOf(edited);
+        List<T> sublist = sublistOf(edited);
         switch (below(6)) {
-            case 0 -> stretch.clear();
+            case 0 -> sublist.clear();
             case 1 ->
-                Collections.nCopies(oneIn(4) ? below(REPEATS_MAX) : 1, List.copyOf(stretch))
-                        .forEach(stretch::addAll);
-            case 2 -> Collections.reverse(stretch);
+                Collections.nCopies(oneIn(4) ? below(REPEATS_MAX) : 1, List.copyOf(sublist))
+                        .forEach(sublist::addAll);
+            case 2 -> Collections.reverse(sublist);
             case 3 -> {
-                stretch.clear();
-                stretch.addAll(stretchOf(donor));
+                sublist.clear();
+                sublist.addAll(sublistOf(donor));
             }
-            case 4 -> edited.addAll(oneIn(2) ? 0 : edited.size(), oneIn(2) ? donor : stretchOf(donor));
-            default -> edited.addAll(below(edited.size() + 1), stretchOf(donor));
+            case 4 -> edited.addAll(oneIn(2) ? 0 : edited.size(), oneIn(2) ? donor : sublistOf(donor));
+            default -> edited.addAll(below(edited.size() + 1), sublistOf(donor));
         }
         return edited;
     }

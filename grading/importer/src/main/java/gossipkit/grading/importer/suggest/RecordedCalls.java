@@ -46,7 +46,7 @@ final class RecordedCalls {
             }
         }
         this.sequences = recorded.stream()
-                .map(this::playable)
+                .map(this::withWritableCallsOnly)
                 .map(RecordedCalls::inlined)
                 .filter(one -> one.length() > 0)
                 .distinct()
@@ -62,16 +62,17 @@ final class RecordedCalls {
                 .map(Term::type)
                 .distinct()
                 .flatMap(name -> types.find(name).stream())
-                .forEach(this::addPromisedMethods);
+                .forEach(this::addAbstractMethods);
     }
 
-    private Sequence playable(Sequence recorded) {
+    private Sequence withWritableCallsOnly(Sequence recorded) {
         return new Sequence(recorded.statements().stream()
                         .filter(one -> one.call().nodes().allMatch(this::isWritable))
                         .toList())
                 .normalised();
     }
 
+    /** Whether a test can express the value in Java source. */
     private boolean isWritable(Term node) {
         return switch (node.kind()) {
             case OBJECT -> false;
@@ -120,9 +121,9 @@ final class RecordedCalls {
         add(equals.with(List.of(self, LiteralTerms.of("x"))));
     }
 
-    /** Adds calls of the abstract methods of given supertypes. Learners must implement them even if untested. */
-    private void addPromisedMethods(Class<?> owner) {
-        List<Executable> promised = MemberLookup.supertypes(owner)
+    /** Adds calls of the abstract methods of supertypes in given files. Learners must implement even untested ones. */
+    private void addAbstractMethods(Class<?> owner) {
+        List<Executable> abstractMethods = MemberLookup.supertypes(owner)
                 .filter(type -> types.isGiven(type) && !types.isGiven(owner))
                 .flatMap(type -> MemberLookup.inOrder(type.getDeclaredMethods()))
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
@@ -130,7 +131,7 @@ final class RecordedCalls {
                         types.overloads(MemberLookup.of(owner, method)).stream().limit(1))
                 .filter(method -> !callsByMember.containsKey(MemberLookup.of(owner, method)))
                 .toList();
-        for (Executable method : promised) {
+        for (Executable method : abstractMethods) {
             List<List<Term>> choices =
                     Stream.of(method.getParameterTypes()).map(this::argumentsOf).toList();
             int count = choices.stream().mapToInt(List::size).min().orElse(1);

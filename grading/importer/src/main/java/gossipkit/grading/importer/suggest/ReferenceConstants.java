@@ -28,7 +28,7 @@ record ReferenceConstants(List<BigDecimal> numbers, List<String> strings) {
     static ReferenceConstants of(Collection<byte[]> classFiles) {
         SortedSet<BigDecimal> numbers = new TreeSet<>(List.of(BigDecimal.ZERO, BigDecimal.ONE));
         SortedSet<String> strings = new TreeSet<>();
-        instructions(classFiles).flatMap(ReferenceConstants::in).forEach(constant -> {
+        instructions(classFiles).flatMap(ReferenceConstants::constantsIn).forEach(constant -> {
             if (constant instanceof Number number && Double.isFinite(number.doubleValue())) {
                 numbers.add(decimal(number));
             } else if (constant instanceof String text && text.length() <= CHARS_MAX) {
@@ -44,7 +44,7 @@ record ReferenceConstants(List<BigDecimal> numbers, List<String> strings) {
                 .flatMap(method -> Stream.of(method.instructions.toArray()));
     }
 
-    private static Stream<?> in(AbstractInsnNode instruction) {
+    private static Stream<?> constantsIn(AbstractInsnNode instruction) {
         int opcode = instruction.getOpcode();
         if (instruction instanceof LdcInsnNode load) {
             boolean isMessage = load.getNext() instanceof MethodInsnNode call && call.owner.endsWith("Exception");

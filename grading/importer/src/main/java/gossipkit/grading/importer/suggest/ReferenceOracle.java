@@ -42,8 +42,8 @@ final class ReferenceOracle {
     private final TestConventions conventions;
     private final boolean ignoresOrder;
     private final List<String> constructors;
-    private final BitSet reachedOnce = new BitSet();
-    private final Set<Term> printing = new HashSet<>();
+    private final BitSet initialiserProbes = new BitSet();
+    private final Set<Term> printingMembers = new HashSet<>();
     private final Set<Term> varying = new HashSet<>();
     private final Map<Term, SortedSet<String>> unexpected = new HashMap<>();
     private long stepsMax;
@@ -57,11 +57,11 @@ final class ReferenceOracle {
         this.ignoresOrder = conventions.ignoreOrder();
         this.constructors = examples.constructors();
         stepsMax = process.limits().steps() / STEPS_MARGIN_MIN;
-        long[] ofTests = play(examples.sequences()).stream()
+        long[] stepsOfExamples = play(examples.sequences()).stream()
                 .mapToLong(Playback::steps)
                 .sorted()
                 .toArray();
-        long median = ofTests.length == 0 ? 0 : ofTests[(ofTests.length - 1) / 2];
+        long median = stepsOfExamples.length == 0 ? 0 : stepsOfExamples[(stepsOfExamples.length - 1) / 2];
         stepsMax = Math.max(Limits.STEPS_OF_CALL / STEPS_MARGIN, Math.min(stepsMax, 2 * median));
     }
 
@@ -70,7 +70,7 @@ final class ReferenceOracle {
         return stepsMax;
     }
 
-    /** The settings for comparing another implementation, with the usual limit of steps. */
+    /** Settings for a mutant or submission. With {@code alone}, each sequence starts with new static fields. */
     PlaySettings settings(boolean alone) {
         return new PlaySettings(
                 process.limits().steps(), alone, constructors, conventions.tolerance(), conventions.ignored());
@@ -90,15 +90,14 @@ final class ReferenceOracle {
             Playback first = runs.get(index - 1);
             // A static initialiser runs once, but each later sequence may depend on it.
             BitSet second = runs.get(index).probes();
-            first.probes().stream().filter(probe -> !second.get(probe)).forEach(reachedOnce::set);
-            BitSet probes = (BitSet) reachedOnce.clone();
+            first.probes().stream().filter(probe -> !second.get(probe)).forEach(initialiserProbes::set);
+            BitSet probes = (BitSet) initialiserProbes.clone();
             probes.or(second);
             answered.add(new Playback(agreed(first.sequence(), runs.get(index).sequence()), probes, first.steps()));
         }
         return answered;
     }
 
-    /** The steps that the reference takes for that test. */
     long stepsOf(Sequence test) {
         return play(List.of(test)).stream().mapToLong(Playback::steps).sum();
     }
@@ -134,6 +133,7 @@ final class ReferenceOracle {
         return unexpected;
     }
 
+    /** Merges two runs. A result that differs is not asserted, and an unexpected exception ends the sequence. */
     private Sequence agreed(Sequence first, Sequence second) {
         List<Statement> agreed = new ArrayList<>();
         for (int index = 0; index < Math.min(first.length(), second.length()); index++) {
@@ -165,13 +165,15 @@ final class ReferenceOracle {
     private Statement assertable(Statement played) {
         Term call = played.call();
         if (!played.printed().text().isEmpty()) {
-            printing.add(call.member());
+            printingMembers.add(call.member());
         }
         List<Term> arguments = new ArrayList<>();
         for (Term after : played.arguments()) {
             boolean changed = !after.equals(call.arguments().get(arguments.size())) && !after.contains(Kind.OBJECT);
             arguments.add(
-                    changed || call.kind() == Kind.STATIC_CALL && !printing.contains(call.member()) ? after : Term.ANY);
+                    changed || call.kind() == Kind.STATIC_CALL && !printingMembers.contains(call.member())
+                            ? after
+                            : Term.ANY);
         }
         // A correct submission may compute other hash codes.
         Term result = call.text().equals("hashCode()I") ? Term.ANY : played.result();
@@ -183,7 +185,11 @@ final class ReferenceOracle {
                             .toList());
         }
         return new Statement(
-                played.id(), call, result, printing.contains(call.member()) ? played.printed() : Term.ANY, arguments);
+                played.id(),
+                call,
+                result,
+                printingMembers.contains(call.member()) ? played.printed() : Term.ANY,
+                arguments);
     }
 
     /** Widens an exception to the nearest type that the lab's tests name, such as IllegalArgumentException. */

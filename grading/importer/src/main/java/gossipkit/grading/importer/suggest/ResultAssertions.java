@@ -21,7 +21,7 @@ record ResultAssertions(
     private static final int GUARD_DIGITS = 3;
 
     /** Whether one assertion is enough, so that the result needs no variable. */
-    boolean needsOne(Term expected) {
+    boolean needsOneAssertion(Term expected) {
         return expected.isExact() || expected.parts().isEmpty() || isFlatArray(expected);
     }
 
@@ -32,29 +32,29 @@ record ResultAssertions(
         } else if (expected.isLiteralOf(Boolean.class) && primitive) {
             add(Boolean.parseBoolean(expected.text()) ? "assertTrue" : "assertFalse", actual);
         } else if (expected.isFloatingPoint()) {
-            expectNear(expected, actual);
+            expectWithTolerance(expected, actual);
         } else if (expected.isExact()) {
             add(
                     "assertEquals",
                     primitive || conventions.junit() == JunitVersion.FIVE
-                            ? plain(expected)
-                            : expressions.boxed(withoutClasses(expected)),
+                            ? sourceOf(expected)
+                            : expressions.boxed(withoutCollectionTypes(expected)),
                     actual);
         } else if (isFlatArray(expected)) {
-            add("assertArrayEquals", plain(expected), actual);
+            add("assertArrayEquals", sourceOf(expected), actual);
         } else if (expected.kind() != Kind.ANY) {
             expectParts(expected, actual);
         }
     }
 
-    private void expectNear(Term expected, String actual) {
+    private void expectWithTolerance(Term expected, String actual) {
         Term tolerance = LiteralTerms.of(ResultMatcher.tolerance(expected, conventions.tolerance()));
         int scale = ReferenceConstants.numberOf(tolerance).orElseThrow().scale() + GUARD_DIGITS;
         Term rounded = ReferenceConstants.numberOf(expected)
                 .map(exact -> expected.withText(
                         exact.setScale(scale, RoundingMode.HALF_UP).toString()))
                 .orElse(expected);
-        add("assertEquals", plain(rounded), actual, plain(tolerance));
+        add("assertEquals", sourceOf(rounded), actual, sourceOf(tolerance));
     }
 
     /** Whether one assertArrayEquals can compare that result. */
@@ -77,7 +77,8 @@ record ResultAssertions(
             if (!exact.isEmpty()) {
                 add(
                         "assertTrue",
-                        actual + ".containsAll(" + plain(Term.of(Kind.LIST, "").with(exact)) + ")");
+                        actual + ".containsAll("
+                                + sourceOf(Term.of(Kind.LIST, "").with(exact)) + ")");
             }
             return;
         }
@@ -102,7 +103,7 @@ record ResultAssertions(
                     if (expected.kind() == Kind.MAP && part.parts().get(0).isExact()) {
                         expect(
                                 part.parts().get(1),
-                                actual + ".get(" + plain(part.parts().get(0)) + ")",
+                                actual + ".get(" + sourceOf(part.parts().get(0)) + ")",
                                 false);
                     }
                 }
@@ -110,12 +111,12 @@ record ResultAssertions(
         }
     }
 
-    private String plain(Term expected) {
-        return expressions.of(withoutClasses(expected));
+    private String sourceOf(Term expected) {
+        return expressions.of(withoutCollectionTypes(expected));
     }
 
     /** The class of an expected collection does not matter to equals. */
-    private static Term withoutClasses(Term expected) {
+    private static Term withoutCollectionTypes(Term expected) {
         return expected.map(node -> node.isContainer() && node.kind() != Kind.ARRAY
                 ? Term.of(node.kind(), "").with(node.parts())
                 : node);

@@ -18,35 +18,36 @@ final class SequenceVariation {
 
     private static final int LENGTH_MAX = 150;
     private static final int BURST_MAX = 40;
-    private static final int OBSERVERS_MAX = 6;
-    private static final int UNCACHED_ONE_IN = 25;
+    private static final int GETTERS_MAX = 6;
+    private static final int LARGE_INTEGERS_ONE_IN = 25;
     private static final int FIRST_UNCACHED = 128;
     private static final List<Type> ERASURES = List.of(Type.getType(Object.class), Type.getType(Comparable.class));
 
-    private final RandomChoices dice;
+    private final RandomChoices random;
     private final ValueVariation values;
     private final List<List<Term>> callsByMember;
-    private final List<Term> observers;
-    private final boolean hasCommands;
+    private final List<Term> getters;
+    private final boolean isLikelyStateful;
     private List<Statement> statements;
-    private List<Term> neighbours;
+    private List<Term> reusableValues;
     private int nextId;
 
-    SequenceVariation(RandomChoices dice, ValueVariation values, RecordedCalls examples) {
-        this.dice = dice;
+    SequenceVariation(RandomChoices random, ValueVariation values, RecordedCalls examples) {
+        this.random = random;
         this.values = values;
         this.callsByMember = examples.callsByMember();
-        this.observers = callsByMember.stream()
+        this.getters = callsByMember.stream()
                 .map(calls -> calls.get(0))
                 .filter(call -> call.hasTarget() && call.arguments().isEmpty())
                 .toList();
-        this.hasCommands = examples.calls().anyMatch(Term::returnsNothing) || callsByMember.size() > 3;
+        this.isLikelyStateful = examples.calls().anyMatch(Term::returnsNothing) || callsByMember.size() > 3;
     }
 
+    /** Changes arguments or calls of the parent, perhaps splicing in the donor's, and may append getter calls. */
     Sequence vary(Sequence parent, Sequence donor) {
         statements = new ArrayList<>(parent.statements());
         nextId = parent.length();
-        neighbours = Stream.concat(
+        reusableValues = Stream.concat(
                         Stream.of(Term.NULL),
                         statements.stream()
                                 .flatMap(one -> Stream.concat(
@@ -54,18 +55,18 @@ final class SequenceVariation {
                                 .filter(node -> node.kind() == Kind.LITERAL || node.kind() == Kind.VARIABLE))
                 .toList();
         do {
-            if (dice.oneIn(hasCommands ? 2 : 10)) {
+            if (random.oneIn(isLikelyStateful ? 2 : 10)) {
                 changeCalls(donor);
             } else {
                 changeArgument();
             }
-        } while (dice.oneIn(2));
-        if (!observers.isEmpty() && dice.oneIn(hasCommands ? 2 : 10)) {
-            for (int count = dice.below(Math.min(OBSERVERS_MAX, observers.size())); count >= 0; count--) {
-                insert(statements.size(), List.of(statementOf(dice.of(observers))));
+        } while (random.oneIn(2));
+        if (!getters.isEmpty() && random.oneIn(isLikelyStateful ? 2 : 10)) {
+            for (int count = random.below(Math.min(GETTERS_MAX, getters.size())); count >= 0; count--) {
+                insert(statements.size(), List.of(statementOf(random.of(getters))));
             }
         }
-        if (dice.oneIn(UNCACHED_ONE_IN)) {
+        if (random.oneIn(LARGE_INTEGERS_ONE_IN)) {
             statements.replaceAll(one -> one.with(one.call().map(SequenceVariation::withUncachedIntegers)));
         }
         return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
@@ -90,36 +91,36 @@ final class SequenceVariation {
                 .filter(one -> !one.call().arguments().isEmpty())
                 .toList();
         if (!choices.isEmpty()) {
-            Statement chosen = dice.of(choices);
-            statements.replaceAll(one -> one == chosen ? one.with(values.vary(one.call(), neighbours)) : one);
+            Statement chosen = random.of(choices);
+            statements.replaceAll(one -> one == chosen ? one.with(values.vary(one.call(), reusableValues)) : one);
         }
     }
 
     private void changeCalls(Sequence donor) {
-        int place = dice.oneIn(2) ? statements.size() : dice.below(statements.size() + 1);
-        switch (dice.below(8)) {
-            case 0, 1 -> dice.stretchOf(statements).removeIf(one -> one.call().kind() != Kind.NEW);
-            case 2 -> insert(place, dice.oneIn(2) ? donor.statements() : dice.stretchOf(donor.statements()));
+        int place = random.oneIn(2) ? statements.size() : random.below(statements.size() + 1);
+        switch (random.below(8)) {
+            case 0, 1 -> random.sublistOf(statements).removeIf(one -> one.call().kind() != Kind.NEW);
+            case 2 -> insert(place, random.oneIn(2) ? donor.statements() : random.sublistOf(donor.statements()));
             // Bursts fill a structure until it must grow, and empty it again.
-            case 3 -> insert(place, newCalls(1 + dice.below(hasCommands ? 1 + dice.below(BURST_MAX) : 2)));
+            case 3 -> insert(place, newCalls(1 + random.below(isLikelyStateful ? 1 + random.below(BURST_MAX) : 2)));
             default -> insert(place, newCalls(1));
         }
     }
 
     private List<Statement> newCalls(int count) {
-        List<Term> all = dice.of(callsByMember);
+        List<Term> all = random.of(callsByMember);
         List<String> wanted = statements.stream()
                 .map(one -> typeArguments(one.call()))
                 .filter(types -> !types.isEmpty())
                 .findFirst()
-                .orElse(typeArguments(dice.of(all)));
+                .orElse(typeArguments(random.of(all)));
         List<Term> alike = all.stream()
                 .filter(call -> wanted.containsAll(typeArguments(call)))
                 .toList();
         List<Term> examples = alike.isEmpty() ? all : alike;
-        return Stream.generate(() -> dice.of(examples))
+        return Stream.generate(() -> random.of(examples))
                 .limit(examples.get(0).kind() == Kind.NEW ? 1 : count)
-                .map(call -> statementOf(dice.oneIn(2) ? call : values.vary(call, neighbours)))
+                .map(call -> statementOf(random.oneIn(2) ? call : values.vary(call, reusableValues)))
                 .toList();
     }
 
@@ -140,10 +141,10 @@ final class SequenceVariation {
     }
 
     /** Inserts statements of another sequence. Their undefined variables are bound to earlier objects of that class. */
-    private void insert(int place, List<Statement> foreign) {
+    private void insert(int place, List<Statement> inserted) {
         Map<Integer, Integer> ids = new HashMap<>();
         List<Statement> copies = new ArrayList<>();
-        for (Statement one : foreign) {
+        for (Statement one : inserted) {
             Term call = one.call()
                     .map(node -> node.kind() == Kind.VARIABLE
                             ? Term.variable(
@@ -158,9 +159,9 @@ final class SequenceVariation {
 
     /** Returns an undefined id if there is no such object, which drops the statement. */
     private int earlierObject(int place, String type) {
-        List<Statement> makers = statements.subList(0, place).stream()
+        List<Statement> producers = statements.subList(0, place).stream()
                 .filter(one -> !one.throwsException() && one.result().type().equals(type))
                 .toList();
-        return makers.isEmpty() ? -1 : dice.of(makers).id();
+        return producers.isEmpty() ? -1 : random.of(producers).id();
     }
 }

@@ -26,7 +26,7 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
                 .toList();
     }
 
-    /** A value that stands in several places, such as a key, can often shrink only in all of them at once. */
+    /** Simplifies a literal in all statements at once, since a value such as a key must stay equal everywhere. */
     @Override
     public List<UnaryOperator<ShrinkableStatement>> tamings() {
         return call.arguments().stream()

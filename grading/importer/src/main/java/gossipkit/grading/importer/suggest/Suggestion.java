@@ -11,10 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A test that is suggested for an imported lab, with the answers of the reference, mutants and submissions.
+ * A suggested test method, as Java source and number of calls, with the answers of reference, mutants and submissions.
  *
- * @param source the Java source of the test method
- * @param calls the number of calls in the test
  * @param expected the reference's answer to the last call
  * @param unusual how the test's input differs from all inputs of the lab's tests
  * @param mutants the answer of each mutant that it kills, by the mutant's index
@@ -35,15 +33,13 @@ public record Suggestion(
         return new Suggestion(other, calls, expected, unusual, mutants, submissions);
     }
 
-    /** The names of the submissions that fail this test. */
-    public List<String> exposed() {
+    public List<String> failingSubmissions() {
         return submissions.keySet().stream()
                 .filter(name -> submissions.get(name).differs())
                 .toList();
     }
 
-    /** How many submissions pass this test. */
-    public long agreeing() {
+    public long passingSubmissionCount() {
         return submissions.values().stream()
                 .filter(one -> one.result() == SequenceComparison.Result.SAME)
                 .count();
@@ -74,14 +70,15 @@ public record Suggestion(
     }
 
     /** Why this test is disabled, if it is. The text goes into a source file, so it quotes no submission. */
-    Optional<String> dispute() {
-        return Optional.of(exposed().size() + " of " + submissions.size() + " submissions with full marks fail it.")
+    Optional<String> whyDisabled() {
+        return Optional.of(failingSubmissions().size() + " of " + submissions.size()
+                        + " submissions with full marks fail it.")
                 .filter(any -> isDisputed());
     }
 
-    /** Whether most of the cohort fails this test, with any answers. */
+    /** Whether most submissions with full marks fail this test, which may then demand more than the instructions. */
     public boolean isDisputed() {
-        return isMajority(exposed().size(), submissions.size());
+        return isMajority(failingSubmissions().size(), submissions.size());
     }
 
     static boolean isMajority(long count, int cohortSize) {

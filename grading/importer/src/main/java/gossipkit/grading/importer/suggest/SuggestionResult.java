@@ -37,8 +37,8 @@ public record SuggestionResult(
         int dropped) {
 
     /** How many submissions fail any of the enabled tests. */
-    public long exposed() {
-        return countOfEnabled(Suggestion::exposed);
+    public long failingSubmissionCount() {
+        return countOfEnabled(Suggestion::failingSubmissions);
     }
 
     /** How many mutants the enabled tests kill. */

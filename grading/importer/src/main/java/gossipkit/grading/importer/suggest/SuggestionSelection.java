@@ -20,7 +20,7 @@ final class SuggestionSelection {
 
     private final Map<FuzzedInput, Suggestion> candidates = new LinkedHashMap<>();
     private final Set<Integer> killed = new HashSet<>();
-    private final Set<String> exposed = new HashSet<>();
+    private final Set<String> caughtSubmissions = new HashSet<>();
 
     /** The tests must be sorted best first. Each list of answers must be in the order of the tests. */
     SuggestionSelection(
@@ -30,7 +30,7 @@ final class SuggestionSelection {
             Map<Integer, List<SequenceComparison>> mutants,
             Map<String, List<SequenceComparison>> submissions) {
         for (FuzzedInput test : tests) {
-            SortedMap<Integer, SequenceComparison> kills = column(mutants, candidates.size());
+            SortedMap<Integer, SequenceComparison> kills = answersTo(mutants, candidates.size());
             kills.values().removeIf(answer -> !answer.differs());
             List<String> unusual =
                     test.novelty().stream().map(novelty -> novelty.text).toList();
@@ -42,14 +42,14 @@ final class SuggestionSelection {
                             oracle.describe(test.sequence()),
                             unusual,
                             kills,
-                            column(submissions, candidates.size())));
+                            answersTo(submissions, candidates.size())));
         }
     }
 
-    private static <K> SortedMap<K, SequenceComparison> column(Map<K, List<SequenceComparison>> answers, int test) {
-        SortedMap<K, SequenceComparison> column = new TreeMap<>();
-        answers.forEach((who, all) -> column.put(who, test < all.size() ? all.get(test) : NOT_RUN));
-        return column;
+    private static <K> SortedMap<K, SequenceComparison> answersTo(Map<K, List<SequenceComparison>> answers, int test) {
+        SortedMap<K, SequenceComparison> answersTo = new TreeMap<>();
+        answers.forEach((who, all) -> answersTo.put(who, test < all.size() ? all.get(test) : NOT_RUN));
+        return answersTo;
     }
 
     Suggestion resultsOf(FuzzedInput test) {
@@ -58,10 +58,10 @@ final class SuggestionSelection {
 
     /** The tests that are the smallest for some submission, but are not among the chosen ones. */
     List<Suggestion> smallerThan(List<FuzzedInput> chosen) {
-        Set<String> served = new HashSet<>();
+        Set<String> covered = new HashSet<>();
         List<Suggestion> smaller = new ArrayList<>();
         candidates.forEach((test, results) -> {
-            if (served.addAll(results.exposed()) && !chosen.contains(test)) {
+            if (covered.addAll(results.failingSubmissions()) && !chosen.contains(test)) {
                 smaller.add(results);
             }
         });
@@ -81,28 +81,29 @@ final class SuggestionSelection {
         Comparator<FuzzedInput> mostUseful = Comparator.comparing(
                         (FuzzedInput test) -> candidates.get(test).isDisputed())
                 .thenComparing(test -> test.distance() == InputNovelty.Distance.OUTSIDE)
-                .thenComparingLong(test -> -gain(test))
+                .thenComparingLong(test -> -newlyCaughtCount(test))
                 .thenComparing(FuzzedInput.BEST_FIRST);
         List<FuzzedInput> chosen = new ArrayList<>();
         while (true) {
-            Optional<FuzzedInput> next =
-                    candidates.keySet().stream().filter(test -> gain(test) > 0).min(mostUseful);
+            Optional<FuzzedInput> next = candidates.keySet().stream()
+                    .filter(test -> newlyCaughtCount(test) > 0)
+                    .min(mostUseful);
             if (next.isEmpty()) {
                 return chosen;
             }
             chosen.add(next.get());
             killed.addAll(candidates.get(next.get()).mutants().keySet());
-            exposed.addAll(candidates.get(next.get()).exposed());
+            caughtSubmissions.addAll(candidates.get(next.get()).failingSubmissions());
         }
     }
 
-    private long gain(FuzzedInput test) {
+    private long newlyCaughtCount(FuzzedInput test) {
         Suggestion results = candidates.get(test);
         return results.mutants().keySet().stream()
                         .filter(mutant -> !killed.contains(mutant))
                         .count()
-                + results.exposed().stream()
-                        .filter(name -> !exposed.contains(name))
+                + results.failingSubmissions().stream()
+                        .filter(name -> !caughtSubmissions.contains(name))
                         .count();
     }
 }

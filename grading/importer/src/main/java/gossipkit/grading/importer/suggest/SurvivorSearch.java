@@ -19,7 +19,7 @@ final class SurvivorSearch {
     private final List<TestSuggester.Mutant> mutants;
     private final SequenceProcess process;
     private final DifferenceSearch search;
-    private final List<BitSet> lines = new ArrayList<>();
+    private final List<BitSet> probesByMutant = new ArrayList<>();
     private final SortedMap<Integer, FuzzedInput> witnesses = new TreeMap<>();
 
     /** @param places the line of each probe in the reference */
@@ -32,7 +32,7 @@ final class SurvivorSearch {
         this.process = process;
         this.search = search;
         for (TestSuggester.Mutant mutant : mutants) {
-            lines.add(IntStream.range(0, places.size())
+            probesByMutant.add(IntStream.range(0, places.size())
                     .filter(probe -> places.get(probe).equals(mutant.place()))
                     .collect(BitSet::new, BitSet::set, BitSet::or));
         }
@@ -40,10 +40,10 @@ final class SurvivorSearch {
 
     /** The coverage probes on the line of each mutant that has no test yet, or only a test with unusual input. */
     List<BitSet> targets() {
-        return open().mapToObj(lines::get).toList();
+        return unsolvedMutants().mapToObj(probesByMutant::get).toList();
     }
 
-    private IntStream open() {
+    private IntStream unsolvedMutants() {
         return IntStream.range(0, mutants.size())
                 .filter(mutant -> distanceOf(mutant).compareTo(InputNovelty.Distance.EDGE) > 0);
     }
@@ -53,9 +53,9 @@ final class SurvivorSearch {
     }
 
     /** Tries new inputs, which come best first, on the mutants whose line they reach. */
-    void tryInputs(List<FuzzedInput> inputs, Predicate<Sequence> fair) {
-        for (int mutant : open().toArray()) {
-            BitSet line = lines.get(mutant);
+    void tryInputs(List<FuzzedInput> inputs, Predicate<Sequence> variantsPass) {
+        for (int mutant : unsolvedMutants().toArray()) {
+            BitSet line = probesByMutant.get(mutant);
             List<FuzzedInput> reaching = inputs.stream()
                     .filter(input -> line.isEmpty() || input.probes().intersects(line))
                     .filter(input -> input.distance().compareTo(distanceOf(mutant)) < 0)
@@ -69,7 +69,7 @@ final class SurvivorSearch {
                     .filter(index -> answers.get(index).differs())
                     .mapToObj(index -> search.upTo(reaching.get(index), answers.get(index)))
                     .toList();
-            search.witness(differing, fair).ifPresent(test -> witnesses.put(mutant, test));
+            search.witness(differing, variantsPass).ifPresent(test -> witnesses.put(mutant, test));
         }
     }
 

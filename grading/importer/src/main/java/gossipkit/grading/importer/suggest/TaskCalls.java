@@ -23,7 +23,7 @@ final class TaskCalls {
         return byTask.size() > 1;
     }
 
-    /** Prefers the task that calls the asserted method, then most of the test's other methods, then least else. */
+    /** Ranks tasks by: calls the asserted method, calls most of the test's methods, has the fewest other calls. */
     String taskOf(Sequence test) {
         List<Term> used = membersOf(test);
         Comparator<List<Term>> fit = Comparator.comparing((List<Term> called) ->

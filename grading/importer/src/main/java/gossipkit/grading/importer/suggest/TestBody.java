@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Writes the Java statements of one suggested test: the set-up calls, the last call and its assertions. */
 final class TestBody {
 
-    private static final int LOOP_MIN = 4;
+    private static final int REPEATS_FOR_LOOP_MIN = 4;
     private static final String INDENT = "    ";
 
     private final Sequence sequence;
@@ -36,7 +36,7 @@ final class TestBody {
 
     List<String> write() {
         sequence.first(sequence.length() - 1).statements().forEach(this::arrange);
-        foldRepeats();
+        foldRepeatsIntoLoops();
         if (lines.size() > 1) {
             lines.add("");
         }
@@ -77,11 +77,11 @@ final class TestBody {
         return name;
     }
 
-    private void foldRepeats() {
+    private void foldRepeatsIntoLoops() {
         for (int start = 0; start < lines.size(); start++) {
             String line = lines.get(start);
             int count = (int) lines.stream().skip(start).takeWhile(line::equals).count();
-            if (count >= LOOP_MIN) {
+            if (count >= REPEATS_FOR_LOOP_MIN) {
                 lines.subList(start, start + count).clear();
                 lines.addAll(start, List.of("for (int i = 0; i < " + count + "; i++) {", INDENT + line, "}"));
             }
@@ -112,7 +112,7 @@ final class TestBody {
         int start = lines.size();
         boolean prints = last.printed().kind() != Kind.ANY;
         if (last.result().kind() != Kind.ANY && call.kind() != Kind.NEW) {
-            boolean usedOnce = assertions.needsOne(last.result());
+            boolean usedOnce = assertions.needsOneAssertion(last.result());
             String actual = usedOnce ? expressions.of(call) : assign(last, "result");
             assertions.expect(
                     last.result(),

@@ -31,6 +31,7 @@ record TestConventions(
             "assert(Array)?Equals\\(.*(DDD|FFF|\\[DD|\\[FF)\\).*|(offset|within|withPrecision|isWithin|closeTo)\\(.*");
     private static final Pattern IGNORES_ORDER = Pattern.compile(".*InAnyOrder.*|hasSameElementsAs|containsOnly");
 
+    /** Reads the conventions from the bytecode and sources of all tests. Each {@code true} includes hidden tests. */
     static TestConventions of(CheckCatalogue checks, CompiledSubject reference) {
         double tolerance = 0;
         double lastFraction = 0;

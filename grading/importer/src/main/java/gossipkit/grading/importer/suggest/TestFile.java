@@ -16,10 +16,9 @@ import java.util.regex.Pattern;
 /** Writes a JUnit class with the suggested tests of one task in one package. */
 final class TestFile {
 
-    /** Matches the name of each such file. */
     static final Pattern NAME = Pattern.compile(".*Suggested\\d*Test\\.java");
 
-    private static final int NAME_PART_MAX = 16;
+    private static final int NAME_PART_CHARS_MAX = 16;
 
     private final String className;
     private final ReferenceTypes types;
@@ -61,7 +60,7 @@ final class TestFile {
     private static String nameOf(Sequence test) {
         Statement last = test.last();
         Term call = last.call();
-        String subject = call.kind() == Kind.NEW ? "constructor" : call.name();
+        String calledName = call.kind() == Kind.NEW ? "constructor" : call.name();
         Term before = test.calls().get(Math.max(0, test.length() - 2));
         List<Term> arguments =
                 call.arguments().isEmpty() && before.kind() == Kind.NEW ? before.arguments() : call.arguments();
@@ -70,13 +69,13 @@ final class TestFile {
         String input = words.isEmpty() || words.size() < arguments.size() || words.size() > 2
                 ? ""
                 : (call.arguments().isEmpty() ? "For" : "Of") + String.join("And", words);
-        String history = before == call || before.kind() == Kind.NEW ? "" : "After" + capitalised(before.name());
+        String previousCall = before == call || before.kind() == Kind.NEW ? "" : "After" + capitalised(before.name());
         String outcome = wordFor(last.result())
                 .map("Is"::concat)
                 .orElse(call.returnsNothing() || call.kind() == Kind.NEW ? "Works" : "IsCorrect");
-        return subject
+        return calledName
                 + input
-                + history
+                + previousCall
                 + (last.throwsException() ? "Throws" : last.printed().text().isEmpty() ? outcome : "Prints");
     }
 
@@ -92,7 +91,7 @@ final class TestFile {
                 .map(number -> number.stripTrailingZeros().toPlainString().replace("-", "Minus"))
                 .orElse(value.text());
         return Optional.of(capitalised(text.toLowerCase(Locale.ROOT)))
-                .filter(word -> word.matches("\\p{Alnum}{1," + NAME_PART_MAX + "}"));
+                .filter(word -> word.matches("\\p{Alnum}{1," + NAME_PART_CHARS_MAX + "}"));
     }
 
     static String capitalised(String word) {

@@ -25,7 +25,7 @@ final class TestFiles {
     private final Map<TestName, FuzzedInput> tests = new LinkedHashMap<>();
     private final Map<FuzzedInput, String> methods = new HashMap<>();
 
-    /** Some file systems ignore case. */
+    /** The class names in use, compared without case because some file systems ignore it. */
     private final Set<String> classNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     private record Place(String task, String packageName) {}
@@ -77,7 +77,6 @@ final class TestFiles {
         return tasks;
     }
 
-    /** The source of each file, by its path. */
     SortedMap<String, String> sources() {
         SortedMap<String, String> sources = new TreeMap<>();
         files.values().forEach(file -> sources.put(file.path(), file.source()));

@@ -65,7 +65,6 @@ final class TestImports {
         return type instanceof Class<?> plain ? Optional.of(name(plain)) : Optional.empty();
     }
 
-    /** A statement that calls one of JUnit's assertions. */
     String assertion(String method, String... arguments) {
         if (!junit.assertions.isEmpty()) {
             assertions.add("static " + junit.assertions + "." + method);

@@ -30,7 +30,6 @@ public final class TestSuggester implements AutoCloseable {
     /** A mutant that survives the lab's tests, with the line that a call must reach to notice it. */
     public record Mutant(CompiledSubject classes, Failure.Place place) {}
 
-    /** @param progress receives status messages */
     public TestSuggester(CheckCatalogue checks, CompiledSubject reference, Consumer<String> progress) {
         this.checks = checks;
         this.reference = reference;
@@ -60,23 +59,24 @@ public final class TestSuggester implements AutoCloseable {
         ReferenceConstants constants = ReferenceConstants.of(reference.classes().values());
         ArgumentDomains domains = new ArgumentDomains(examples, constants);
         ReferenceOracle oracle = new ReferenceOracle(original.use(probed.subject()), examples, types, conventions);
-        RandomChoices dice = new RandomChoices(seed);
-        ValueVariation values = new ValueVariation(dice, domains, constants, types);
-        SequenceVariation variation = new SequenceVariation(dice, values, examples);
-        InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.sequences());
+        RandomChoices random = new RandomChoices(seed);
+        ValueVariation values = new ValueVariation(random, domains, constants, types);
+        SequenceVariation variation = new SequenceVariation(random, values, examples);
+        InputSearch search = new InputSearch(random, variation, domains, oracle, examples.sequences());
         List<SequenceProcess> correct = variants.stream().map(this::open).toList();
-        Predicate<Sequence> fair = test -> correct.stream().allMatch(variant -> oracle.passes(variant, test));
+        Predicate<Sequence> variantsPass = test -> correct.stream().allMatch(variant -> oracle.passes(variant, test));
 
-        SurvivorSearch ofMutants =
+        SurvivorSearch survivorSearch =
                 new SurvivorSearch(mutants, probed.places(), mutated, new DifferenceSearch(mutated, oracle, domains));
-        List<FuzzedInput> inputs = generate(search, ofMutants, fair, cohort);
-        CohortSearch ofCohort = new CohortSearch(cohort, sandbox, oracle, domains, progress);
-        List<FuzzedInput> likely = inputs.stream()
+        List<FuzzedInput> inputs = generate(search, survivorSearch, variantsPass, cohort);
+        CohortSearch cohortSearch = new CohortSearch(cohort, sandbox, oracle, domains, progress);
+        List<FuzzedInput> plausibleInputs = inputs.stream()
                 .filter(input -> input.distance() != InputNovelty.Distance.OUTSIDE)
                 .sorted(FuzzedInput.BEST_FIRST)
                 .toList();
         List<FuzzedInput> found = Stream.concat(
-                        ofMutants.witnesses().stream(), ofCohort.witnesses(likely, fair).stream())
+                        survivorSearch.witnesses().stream(),
+                        cohortSearch.witnesses(plausibleInputs, variantsPass).stream())
                 .distinct()
                 .sorted(FuzzedInput.BEST_FIRST)
                 .toList();
@@ -84,11 +84,12 @@ public final class TestSuggester implements AutoCloseable {
         progress.accept("writing the tests");
         TestFiles drafts = new TestFiles(found, checks.lab(), tasks, types, conventions);
         List<FuzzedInput> valid = drafts.passing(reference, original);
-        SuggestionSelection selection =
-                new SuggestionSelection(valid, drafts, oracle, ofMutants.answers(valid), ofCohort.answers(valid));
+        SuggestionSelection selection = new SuggestionSelection(
+                valid, drafts, oracle, survivorSearch.answers(valid), cohortSearch.answers(valid));
         List<FuzzedInput> chosen = selection.choose();
         TestFiles files = new TestFiles(chosen, checks.lab(), tasks, types, conventions);
-        chosen.forEach(test -> selection.resultsOf(test).dispute().ifPresent(reason -> files.disable(test, reason)));
+        chosen.forEach(
+                test -> selection.resultsOf(test).whyDisabled().ifPresent(reason -> files.disable(test, reason)));
         UntestedMethods untested = new UntestedMethods(examples, inputs, oracle, types);
         return new SuggestionResult(
                 chosen.stream()
@@ -100,7 +101,7 @@ public final class TestSuggester implements AutoCloseable {
                 selection.smallerThan(chosen),
                 untested.find(),
                 untested.unexpectedExceptions(reference),
-                ofCohort.incomplete(),
+                cohortSearch.incomplete(),
                 inputs.size(),
                 found.size() - valid.size());
     }
@@ -118,7 +119,10 @@ public final class TestSuggester implements AutoCloseable {
 
     /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is left. */
     private List<FuzzedInput> generate(
-            InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, ComparedSubmissions cohort) {
+            InputSearch search,
+            SurvivorSearch survivors,
+            Predicate<Sequence> variantsPass,
+            ComparedSubmissions cohort) {
         List<FuzzedInput> inputs = List.of();
         for (int round = 1; round <= ROUNDS; round++) {
             progress.accept("searching, round " + round + " of " + ROUNDS);
@@ -126,7 +130,7 @@ public final class TestSuggester implements AutoCloseable {
             search.round(survivors.targets());
             inputs = search.inputs();
             survivors.tryInputs(
-                    inputs.stream().skip(tried).sorted(FuzzedInput.BEST_FIRST).toList(), fair);
+                    inputs.stream().skip(tried).sorted(FuzzedInput.BEST_FIRST).toList(), variantsPass);
             if (survivors.targets().isEmpty() && cohort.fullMarks().isEmpty()) {
                 break;
             }

@@ -45,14 +45,15 @@ final class UntestedMethods {
                 .filter(type -> !types.isGiven(type))
                 .flatMap(type -> Stream.<Executable>concat(
                         Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors())))
-                .filter(UntestedMethods::isWritten)
+                .filter(UntestedMethods::isCallableAndExplicit)
                 .forEach(member -> reason(member).ifPresent(why -> reasons.put(signature(member), why)));
         return reasons;
     }
 
     /** A sentence for each exception that a method threw, the reference's own code creates, and no test expects. */
     SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
-        Set<String> made = ReferenceConstants.instructions(reference.classes().values())
+        Set<String> createdTypes = ReferenceConstants.instructions(
+                        reference.classes().values())
                 .filter(instruction -> instruction.getOpcode() == Opcodes.NEW)
                 .map(instruction -> ((TypeInsnNode) instruction).desc.replace('/', '.'))
                 .collect(Collectors.toSet());
@@ -61,7 +62,7 @@ final class UntestedMethods {
             for (String type : thrown) {
                 types.overloads(call).stream()
                         .limit(1)
-                        .filter(any -> made.contains(type))
+                        .filter(any -> createdTypes.contains(type))
                         .forEach(member -> found.add(signature(member) + " throws " + ClassFiles.simpleName(type)));
             }
         });
@@ -69,7 +70,7 @@ final class UntestedMethods {
     }
 
     /** Leaves out what tests cannot call, and what javac may have generated. */
-    private static boolean isWritten(Executable member) {
+    private static boolean isCallableAndExplicit(Executable member) {
         Class<?> owner = member.getDeclaringClass();
         boolean generated = member.isSynthetic()
                 || member instanceof Constructor && member.getParameterCount() == 0
@@ -79,19 +80,19 @@ final class UntestedMethods {
     }
 
     private Optional<String> reason(Executable member) {
-        Predicate<Term> means = call -> types.overloads(call).indexOf(member) == 0;
-        if (oracle.varying().stream().anyMatch(means)) {
+        Predicate<Term> callsMember = call -> types.overloads(call).indexOf(member) == 0;
+        if (oracle.varying().stream().anyMatch(callsMember)) {
             return Optional.of("its answer varies between runs of the reference, and is not asserted where it does");
-        } else if (answered.stream().anyMatch(means)) {
+        } else if (answered.stream().anyMatch(callsMember)) {
             return Optional.empty();
         } else if (examples.sequences().stream()
                 .flatMap(one -> one.calls().stream())
-                .anyMatch(means)) {
+                .anyMatch(callsMember)) {
             return Optional.of(
                     "outside your tests, the reference throws, takes too long, or uses files or standard input");
         }
         return Optional.of(
-                examples.called().stream().anyMatch(means)
+                examples.called().stream().anyMatch(callsMember)
                         ? "your tests call it with, or on, an object that the kit cannot write, such as a lambda, a mock or a very large value"
                         : "no test calls it directly, or only from other threads");
     }

@@ -20,7 +20,7 @@ import org.objectweb.asm.Type;
 /** The fuzzer's step for values: changes one argument slightly, using values from the tests and the reference. */
 final class ValueVariation {
 
-    private static final int SMALL = 12;
+    private static final int SMALL_BOUND = 12;
     private static final int PER_MILLE = 1_000;
     private static final List<ChronoUnit> UNITS = List.of(
             ChronoUnit.SECONDS,
@@ -30,51 +30,49 @@ final class ValueVariation {
             ChronoUnit.MONTHS,
             ChronoUnit.YEARS);
 
-    private final RandomChoices dice;
+    private final RandomChoices random;
     private final ArgumentDomains domains;
     private final ReferenceConstants constants;
     private final List<String> characters;
     private final ReferenceTypes types;
-    private List<Term> context;
+    private List<Term> currentReusableValues;
 
-    ValueVariation(RandomChoices dice, ArgumentDomains domains, ReferenceConstants constants, ReferenceTypes types) {
-        this.dice = dice;
+    ValueVariation(RandomChoices random, ArgumentDomains domains, ReferenceConstants constants, ReferenceTypes types) {
+        this.random = random;
         this.domains = domains;
         this.constants = constants;
         this.characters = constants.characters().distinct().toList();
         this.types = types;
     }
 
-    /**
-     * The call with one argument changed.
-     *
-     * @param neighbours the other arguments and results of its sequence: many boundaries lie where two values are equal
-     */
-    Term vary(Term call, List<Term> neighbours) {
-        context = neighbours;
-        return call.arguments().size() > 1 && dice.oneIn(SMALL) ? withSharedArgument(call) : inPart("", call);
+    /** Changes one argument. It may reuse a value of the same sequence, since many bugs need two equal values. */
+    Term vary(Term call, List<Term> reusableValues) {
+        currentReusableValues = reusableValues;
+        return call.arguments().size() > 1 && random.oneIn(SMALL_BOUND)
+                ? withSharedArgument(call)
+                : varyOnePart("", call);
     }
 
     /** Swaps two arguments of one type, or passes one of them twice. */
     private Term withSharedArgument(Term call) {
         Type[] parameters = Type.getArgumentTypes(call.descriptor());
-        int from = dice.below(parameters.length);
-        int to = dice.below(parameters.length);
+        int from = random.below(parameters.length);
+        int to = random.below(parameters.length);
         int first = call.parts().size() - parameters.length;
         if (!parameters[from].equals(parameters[to]) || parameters[to].equals(Type.getType(Object.class))) {
             return call;
         }
         Term copied = call.withPart(first + to, call.arguments().get(from));
-        return dice.oneIn(2)
+        return random.oneIn(2)
                 ? copied
                 : copied.withPart(first + from, call.arguments().get(to));
     }
 
-    private Term inPart(String place, Term parent) {
+    private Term varyOnePart(String place, Term parent) {
         if (parent.arguments().isEmpty()) {
             return parent;
         }
-        int index = parent.parts().size() - 1 - dice.below(parent.arguments().size());
+        int index = parent.parts().size() - 1 - random.below(parent.arguments().size());
         return parent.withPart(
                 index,
                 value(
@@ -85,33 +83,33 @@ final class ValueVariation {
     private Term value(String place, Term value) {
         ArgumentDomain domain = domains.at(place);
         Term other = exampleFor(value, domain);
-        Term neighbour = dice.of(context);
-        boolean fits = neighbour.kind() == value.kind()
-                && neighbour.type().equals(value.type())
+        Term reusable = random.of(currentReusableValues);
+        boolean fits = reusable.kind() == value.kind()
+                && reusable.type().equals(value.type())
                 && value.parts().isEmpty()
                 && !value.isContainer();
-        if (fits && (dice.oneIn(4) || value.kind() == Kind.VARIABLE)) {
-            return neighbour;
-        } else if (dice.oneIn(8) || value.kind() == Kind.NULL) {
+        if (fits && (random.oneIn(4) || value.kind() == Kind.VARIABLE)) {
+            return reusable;
+        } else if (random.oneIn(8) || value.kind() == Kind.NULL) {
             return other;
         } else if (value.kind() == Kind.LITERAL) {
-            return literal(value, domain, other, neighbour);
-        } else if (value.isContainer() && dice.oneIn(2)) {
-            return value.with(dice.edited(value.parts(), other.kind() == value.kind() ? other.parts() : List.of()));
+            return literal(value, domain, other, reusable);
+        } else if (value.isContainer() && random.oneIn(2)) {
+            return value.with(random.edited(value.parts(), other.kind() == value.kind() ? other.parts() : List.of()));
         }
-        return inPart(place, value);
+        return varyOnePart(place, value);
     }
 
     /** One of the tests' values that can take the place of this one, or else the value itself. */
     private Term exampleFor(Term value, ArgumentDomain domain) {
-        Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
+        Term example = domain.examples().isEmpty() ? value : random.of(domain.examples());
         boolean changesType = example.kind() == Kind.LITERAL
                 && value.kind() == Kind.LITERAL
                 && !example.type().equals(value.type());
         return changesType || example.contains(Kind.VARIABLE) ? value : example;
     }
 
-    private Term literal(Term literal, ArgumentDomain domain, Term other, Term neighbour) {
+    private Term literal(Term literal, ArgumentDomain domain, Term other, Term reusable) {
         Object value = LiteralTerms.value(literal).orElse(null);
         Optional<BigDecimal> number = ReferenceConstants.numberOf(literal);
         if (number.isPresent()) {
@@ -120,7 +118,7 @@ final class ValueVariation {
                     number(
                             number.get(),
                             domain,
-                            ReferenceConstants.numberOf(neighbour).orElse(BigDecimal.ONE)));
+                            ReferenceConstants.numberOf(reusable).orElse(BigDecimal.ONE)));
         } else if (value instanceof String text) {
             return LiteralTerms.of(text(text, domain, ArgumentDomain.isText(other) ? other.text() : ""));
         } else if (value instanceof Character) {
@@ -130,11 +128,11 @@ final class ValueVariation {
         } else if (value instanceof Temporal time) {
             return LiteralTerms.of(shifted(time));
         } else if (value instanceof Duration length) {
-            return LiteralTerms.of(length.dividedBy(4).multipliedBy(dice.below(5)));
+            return LiteralTerms.of(length.dividedBy(4).multipliedBy(random.below(5)));
         }
         return value != null
                 ? other
-                : literal.withText(dice.of(Stream.of(types.get(literal.type()).getFields())
+                : literal.withText(random.of(Stream.of(types.get(literal.type()).getFields())
                         .filter(Field::isEnumConstant)
                         .map(Field::getName)
                         .sorted()
@@ -144,30 +142,31 @@ final class ValueVariation {
     private Temporal shifted(Temporal time) {
         try {
             return time.plus(
-                    dice.below(2 * SMALL) - SMALL,
-                    dice.of(UNITS.stream().filter(time::isSupported).toList()));
+                    random.below(2 * SMALL_BOUND) - SMALL_BOUND,
+                    random.of(UNITS.stream().filter(time::isSupported).toList()));
         } catch (DateTimeException pastTheLastDate) {
             return time;
         }
     }
 
-    private BigDecimal number(BigDecimal old, ArgumentDomain domain, BigDecimal neighbour) {
-        BigDecimal landmark = dice.of(domain.landmarks());
-        BigDecimal step = BigDecimal.valueOf(dice.oneIn(2) ? 1 : -1, Math.max(0, dice.oneIn(2) ? old.scale() : 0));
-        return switch (dice.below(9)) {
+    /** A new number from the old one, a reusable one, or a landmark: a number in the tests or the reference. */
+    private BigDecimal number(BigDecimal old, ArgumentDomain domain, BigDecimal reusable) {
+        BigDecimal landmark = random.of(domain.landmarks());
+        BigDecimal step = BigDecimal.valueOf(random.oneIn(2) ? 1 : -1, Math.max(0, random.oneIn(2) ? old.scale() : 0));
+        return switch (random.below(9)) {
             case 0, 1 -> landmark;
             case 2 -> landmark.add(step);
             case 3 -> old.add(step);
-            case 4 -> BigDecimal.valueOf(dice.below(SMALL));
-            case 5 -> landmark.multiply(BigDecimal.valueOf(dice.below(SMALL)));
+            case 4 -> BigDecimal.valueOf(random.below(SMALL_BOUND));
+            case 5 -> landmark.multiply(BigDecimal.valueOf(random.below(SMALL_BOUND)));
             case 6 ->
-                dice.of(List.of(
-                        neighbour.add(landmark),
-                        neighbour.subtract(landmark),
-                        landmark.subtract(neighbour),
+                random.of(List.of(
+                        reusable.add(landmark),
+                        reusable.subtract(landmark),
+                        landmark.subtract(reusable),
                         old.negate()));
             default ->
-                old.add(landmark.subtract(old).multiply(BigDecimal.valueOf(dice.below(PER_MILLE), 3)))
+                old.add(landmark.subtract(old).multiply(BigDecimal.valueOf(random.below(PER_MILLE), 3)))
                         .setScale(Math.max(0, old.scale()), RoundingMode.HALF_UP);
         };
     }
@@ -187,12 +186,12 @@ final class ValueVariation {
     }
 
     private String text(String old, ArgumentDomain domain, String other) {
-        String constant = constants.strings().isEmpty() ? other : dice.of(constants.strings());
-        List<String> parts = switch (dice.below(10)) {
-            case 0 -> dice.oneIn(2) ? List.of(constant) : dice.edited(StringTokens.tokens(old), List.of(constant));
-            case 1, 2 -> dice.edited(StringTokens.tokens(old), StringTokens.tokens(other));
-            case 3 -> dice.edited(StringTokens.characters(old), StringTokens.characters(other));
-            case 4, 5 -> dice.edited(StringTokens.characters(old), List.of(character(domain)));
+        String constant = constants.strings().isEmpty() ? other : random.of(constants.strings());
+        List<String> parts = switch (random.below(10)) {
+            case 0 -> random.oneIn(2) ? List.of(constant) : random.edited(StringTokens.tokens(old), List.of(constant));
+            case 1, 2 -> random.edited(StringTokens.tokens(old), StringTokens.tokens(other));
+            case 3 -> random.edited(StringTokens.characters(old), StringTokens.characters(other));
+            case 4, 5 -> random.edited(StringTokens.characters(old), List.of(character(domain)));
             case 6, 7 -> withOneReplaced(StringTokens.characters(old), any -> character(domain));
             default -> withOneReplaced(StringTokens.tokens(old), token -> similarToken(token, domain));
         };
@@ -202,7 +201,7 @@ final class ValueVariation {
     private List<String> withOneReplaced(List<String> parts, UnaryOperator<String> change) {
         List<String> changed = new ArrayList<>(parts);
         if (!parts.isEmpty()) {
-            int index = dice.below(parts.size());
+            int index = random.below(parts.size());
             changed.set(index, change.apply(parts.get(index)));
         }
         return changed;
@@ -210,7 +209,7 @@ final class ValueVariation {
 
     private String similarToken(String token, ArgumentDomain domain) {
         char kind = StringTokens.shape(token).charAt(0);
-        if (kind == '0' && dice.oneIn(2)) {
+        if (kind == '0' && random.oneIn(2)) {
             return number(new BigDecimal(token), domain, BigDecimal.ONE)
                     .abs()
                     .toBigInteger()
@@ -219,11 +218,11 @@ final class ValueVariation {
         List<String> similar = domain.tokens().stream()
                 .filter(one -> StringTokens.shape(one).charAt(0) == kind)
                 .toList();
-        return similar.size() < 2 ? character(domain) : dice.of(similar);
+        return similar.size() < 2 ? character(domain) : random.of(similar);
     }
 
     private String character(ArgumentDomain domain) {
-        List<String> choices = dice.oneIn(SMALL) && !characters.isEmpty() ? characters : domain.alphabet();
-        return choices.isEmpty() ? "a" : dice.of(choices);
+        List<String> choices = random.oneIn(SMALL_BOUND) && !characters.isEmpty() ? characters : domain.alphabet();
+        return choices.isEmpty() ? "a" : random.of(choices);
     }
 }

@@ -18,7 +18,7 @@ class SuggestionTest {
     @ParameterizedTest
     @CsvSource({"11=, true", "12=, true", "11==, false", "1, false", "1??, false"})
     void onlyAMajorityOfSeveralDisablesATest(String answers, boolean disputed) {
-        assertThat(answered(answers).dispute())
+        assertThat(answered(answers).whyDisabled())
                 .isEqualTo(Optional.of("2 of 3 submissions with full marks fail it.")
                         .filter(any -> disputed));
         assertThat(answered(answers).isDisputed()).isEqualTo(disputed);
@@ -29,8 +29,8 @@ class SuggestionTest {
         Suggestion test = answered("122=?");
 
         assertThat(test.groups()).hasSize(3).startsWith(new Suggestion.Group("returns 2", List.of("s1", "s2")));
-        assertThat(test.exposed()).containsExactly("s0", "s1", "s2");
-        assertThat(test.agreeing()).isOne();
+        assertThat(test.failingSubmissions()).containsExactly("s0", "s1", "s2");
+        assertThat(test.passingSubmissionCount()).isOne();
     }
 
     private static Suggestion answered(String answers) {

@@ -47,7 +47,7 @@ public record CourseSummary(Lab lab, Lab card) {
                     .map(item -> item.id() + " " + item.points())
                     .collect(Collectors.joining(", ", "points: ", "")));
         }
-        dropped().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
+        droppedTasks().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
         lab.terms().droppedChecks().forEach(id -> lines.add("dropped: check " + id));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
         // A visible class of an imported lab may have hidden tests.
@@ -96,8 +96,8 @@ public record CourseSummary(Lab lab, Lab card) {
     /** Side effects of the course's settings that may surprise the instructor, a sentence each. */
     public List<String> consequences() {
         List<String> lines = new ArrayList<>();
-        for (Item item : dropped()) {
-            if (lab.items().stream().anyMatch(set -> set.bonus() == item.bonus() && set.compareTo(item) > 0)) {
+        for (Item item : droppedTasks()) {
+            if (lab.items().stream().anyMatch(graded -> graded.bonus() == item.bonus() && graded.compareTo(item) > 0)) {
                 lines.add("later tasks may build on " + item.id()
                         + ", so learners may still have to write it. The instructions tell them");
             }
@@ -111,7 +111,7 @@ public record CourseSummary(Lab lab, Lab card) {
                             lines.add(check.id() + " is essential. Without it, code that fails it can earn points in "
                                     + check.item().id() + ", perhaps even the untouched starter"));
         }
-        lines.addAll(classicMistakes());
+        lines.addAll(notesOnClassicMistakes());
         lab.terms()
                 .maxIfNotPassed()
                 .filter(cap -> cap >= lab.passMark())
@@ -120,39 +120,39 @@ public record CourseSummary(Lab lab, Lab card) {
         List<Item> needed = Prerequisites.of(card).ofGuarantees();
         String tasks = needed.stream().map(Item::task).collect(Collectors.joining(", ", "tasks ", ""));
         int worth = pointsOf(needed);
-        boolean lacksTask = needed.stream().anyMatch(dropped()::contains);
+        boolean lacksTask = needed.stream().anyMatch(droppedTasks()::contains);
         if (lab.terms().drops(Item.GUARANTEES.id())) {
             lines.add("the guarantees are not checked" + (lacksTask ? ": they need " + tasks : "")
                     + ". \"guarantees: true\" checks them");
         } else if (!lab.guarantees().isEmpty() && lacksTask) {
             lines.add("the guarantees need " + tasks + ", so a learner who skips a dropped one may not pass");
-        } else if (!lab.guarantees().isEmpty() && reachesPassMarkEarlier(needed)) {
+        } else if (!lab.guarantees().isEmpty() && reachesPassMarkWithoutLast(needed)) {
             lines.add("the guarantees need " + tasks + ", which are worth " + worth + " points, so " + lab.passMark()
                     + " points alone may not pass. \"guarantees: false\" changes that");
         }
         return lines;
     }
 
-    private List<String> classicMistakes() {
+    private List<String> notesOnClassicMistakes() {
         List<String> lines = new ArrayList<>();
         List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
         waived.removeAll(lab.classicMistakes());
         if (!waived.isEmpty()) {
-            lines.add("a submission passes with these classic mistakes: " + listed(waived)
+            lines.add("a submission passes with these classic mistakes: " + joined(waived)
                     + ". \"classicMistakes\" lists those that count");
         }
-        if (!dropped().isEmpty() && !lab.classicMistakes().isEmpty()) {
-            lines.add("these classic mistakes still prevent a pass: " + listed(lab.classicMistakes())
+        if (!droppedTasks().isEmpty() && !lab.classicMistakes().isEmpty()) {
+            lines.add("these classic mistakes still prevent a pass: " + joined(lab.classicMistakes())
                     + ". \"classicMistakes: []\" waives them all");
         }
         return lines;
     }
 
-    private static String listed(List<ClassicMistake> mistakes) {
+    private static String joined(List<ClassicMistake> mistakes) {
         return mistakes.stream().map(ClassicMistake::toString).collect(Collectors.joining(", "));
     }
 
-    private boolean reachesPassMarkEarlier(List<Item> needed) {
+    private boolean reachesPassMarkWithoutLast(List<Item> needed) {
         return !needed.isEmpty() && pointsOf(needed.subList(0, needed.size() - 1)) >= lab.passMark();
     }
 
@@ -163,7 +163,7 @@ public record CourseSummary(Lab lab, Lab card) {
                 .sum();
     }
 
-    private List<Item> dropped() {
+    private List<Item> droppedTasks() {
         return card.items().stream()
                 .filter(item -> lab.terms().drops(item.id()))
                 .toList();

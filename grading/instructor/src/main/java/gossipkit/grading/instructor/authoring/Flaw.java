@@ -11,9 +11,7 @@ import org.apache.commons.io.FilenameUtils;
 /**
  * A problem that the author of a lab or course has to fix, with its place. {@code kit verify} lists these.
  *
- * @param file the file or folder to change
  * @param line from 1; 0 if no single line is to blame
- * @param text what is wrong, in one line
  */
 public record Flaw(Path file, int line, String text) {
 

@@ -46,10 +46,10 @@ public enum LabTemplate {
 
     /** The text of each file by its path from the root of the kit. */
     SortedMap<String, String> fill(String lab, String interfaceName, String className) {
-        UnaryOperator<String> named = text ->
+        UnaryOperator<String> fillIn = text ->
                 text.replace("@lab@", lab).replace("@Lab@", interfaceName).replace("@Class@", className);
         SortedMap<String, String> files = new TreeMap<>();
-        read().forEach((path, text) -> files.put(named.apply(path), withSortedImports(named.apply(text))));
+        read().forEach((path, text) -> files.put(fillIn.apply(path), withSortedImports(fillIn.apply(text))));
         return files;
     }
 
@@ -62,8 +62,8 @@ public enum LabTemplate {
                         .collect(Collectors.joining("\n", "", "\n")));
     }
 
-    /** The simple names of the lab's own types, and of those that the files with that placeholder use. */
-    Set<String> typesBeside(String placeholder) {
+    /** Names that a placeholder must not get: the lab's own types, and those used in files with the placeholder. */
+    Set<String> reservedTypeNames(String placeholder) {
         Set<String> types = new TreeSet<>();
         read().forEach((path, text) -> {
             if (text.contains(placeholder)) {

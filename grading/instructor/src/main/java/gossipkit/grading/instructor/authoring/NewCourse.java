@@ -30,10 +30,10 @@ public final class NewCourse {
         if (Files.isRegularFile(root) || !CourseFolder.withoutNotes(root).isEmpty()) {
             throw new UsageError(root + " is not empty: name a new folder");
         }
-        List<String> ofKit = Labs.namesOfKit();
+        List<String> builtInLabs = Labs.namesOfKit();
         String labs = Labs.all().stream()
-                .filter(lab -> ofKit.contains(lab.id()))
-                .map(lab -> section(Labs.whole(lab.id())))
+                .filter(lab -> builtInLabs.contains(lab.id()))
+                .map(lab -> settingsSectionOf(Labs.whole(lab.id())))
                 .collect(Collectors.joining());
         // Editors get a copy, because the kit has another path on each machine and after each upgrade.
         String schema = TextFile.read(kit.root().resolve("grading/schemas/course.schema.json"));
@@ -48,7 +48,7 @@ public final class NewCourse {
         return Resource.text(NewCourse.class, "course/" + name).replace("\r\n", "\n");
     }
 
-    private static String section(Lab lab) {
+    private static String settingsSectionOf(Lab lab) {
         String points = lab.items().stream()
                 .map(item -> "      # " + item.id() + ": " + item.points() + (item.bonus() ? "  # bonus" : "") + "\n")
                 .collect(Collectors.joining());

@@ -73,7 +73,8 @@ public final class NewLab {
         this.kit = kit;
         requireFree(name);
         String title = Character.toUpperCase(name.charAt(0)) + name.substring(1);
-        boolean clashes = isInJavaLang(title) || template.typesBeside("@lab@").contains(title);
+        boolean clashes =
+                isInJavaLang(title) || template.reservedTypeNames("@lab@").contains(title);
         String interfaceName = clashes ? title + "Api" : title;
         String learnersClass = className.orElse(title + "Member");
         problemOf(learnersClass, interfaceName, template).ifPresent(problem -> {
@@ -119,7 +120,7 @@ public final class NewLab {
         if (className.equals(interfaceName)) {
             return Optional.of("that is the name of the lab's interface");
         }
-        if (template.typesBeside("@Class@").contains(className)) {
+        if (template.reservedTypeNames("@Class@").contains(className)) {
             return Optional.of("the lab uses another type of that name");
         }
         return Labs.all().stream()

@@ -44,14 +44,16 @@ record GradescopeMetadata(JsonNode root) {
         }
         BigDecimal total =
                 number("total_points", root.at("/assignment/total_points").asText("100"));
-        BigDecimal stated =
+        // Unless the course sets them, the autograder's points are the covered percentage of the total.
+        BigDecimal byCourse =
                 coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));
-        BigDecimal most = autograderWeight()
+        BigDecimal pointsMax = autograderWeight()
                 .or(() ->
                         Optional.of(total).filter(any -> root.path("assignment").hasNonNull("total_points")))
-                .map(stated::min)
-                .orElse(stated);
-        return most.multiply(BigDecimal.valueOf(mark.tenths(), 1))
+                .map(byCourse::min)
+                .orElse(byCourse);
+        return pointsMax
+                .multiply(BigDecimal.valueOf(mark.tenths(), 1))
                 .divide(BigDecimal.valueOf(coverage.points()), DECIMALS, RoundingMode.HALF_UP)
                 .doubleValue();
     }
@@ -86,11 +88,11 @@ record GradescopeMetadata(JsonNode root) {
         ZoneId zone = deadline.zoneId().orElse(ZoneOffset.UTC);
         List<LocalDateTime> dueTimes = new ArrayList<>();
         deadline.zoneId().ifPresent(any -> dueTimes.add(deadline.lastMinute()));
-        Optional<LocalDateTime> general = time(root.at("/assignment/due_date"), zone);
+        Optional<LocalDateTime> assignmentDue = time(root.at("/assignment/due_date"), zone);
         for (JsonNode user : root.path("users")) {
-            time(user.at("/assignment/due_date"), zone).or(() -> general).ifPresent(dueTimes::add);
+            time(user.at("/assignment/due_date"), zone).or(() -> assignmentDue).ifPresent(dueTimes::add);
         }
-        general.filter(any -> root.path("users").isEmpty()).ifPresent(dueTimes::add);
+        assignmentDue.filter(any -> root.path("users").isEmpty()).ifPresent(dueTimes::add);
         LocalDateTime handedIn = time(root.path("created_at"), zone).orElseThrow(() -> missing("created_at"));
         LocalDateTime due = dueTimes.stream().max(Comparator.naturalOrder()).orElseThrow(() -> missing("due_date"));
         return course.late().get().daysOf(HandInTracker.delay(due, handedIn));

@@ -123,7 +123,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         try (IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().require(sandbox.box());
             try {
-                // Learners can upload again, so the name of a mutant would give its test away.
+                // A mutant's name would tell learners, who can upload again, which test to add.
                 return new OwnTestsGrader(equipment.kit(), lab)
                         .grade(upload.readTests(lab), seed, sandbox, Progress.NONE)
                         .withoutMutantNames();
@@ -141,22 +141,22 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         long lateDays = metadata.map(known -> known.lateDays(terms)).orElse(0L);
         MarkCoverage coverage = new MarkCoverage(terms, tests.isPresent(), metadata.isPresent());
         UploadMark mark = UploadMark.of(code.lab().passMark(), coverage, scores, lateDays);
-        Feedback account = mark.account().aboveChecks();
-        Map<String, String> files = reports(code, account);
+        Feedback explanation = mark.account().aboveChecks();
+        Map<String, String> files = reports(code, explanation);
         files.put("mark.txt", mark.points() + "\n");
         if (metadata.isPresent()) {
             Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
             double score = metadata.get().scale(mark.points(), coverage);
             files.put(
                     "gradescope.json",
-                    GradescopeReport.marked(code, hint.steps(code.lab()), score, account.paragraphs(), onTests));
+                    GradescopeReport.marked(code, hint.steps(code.lab()), score, explanation.paragraphs(), onTests));
         }
         write(files);
     }
 
-    private Map<String, String> reports(GradeReport code, Feedback account) {
+    private Map<String, String> reports(GradeReport code, Feedback explanation) {
         Lab lab = code.lab();
-        return new TreeMap<>(ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), account));
+        return new TreeMap<>(ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), explanation));
     }
 
     private void write(Map<String, String> files) {

@@ -25,7 +25,7 @@ public final class BatchLock implements AutoCloseable {
         try {
             FileChannel file =
                     FileChannel.open(out.resolve("batch.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (isLocked(file)) {
+            if (acquire(file)) {
                 return file;
             }
             file.close();
@@ -35,7 +35,7 @@ public final class BatchLock implements AutoCloseable {
         throw new UsageError("another batch is writing to " + out + ": wait for it, or choose another folder");
     }
 
-    private static boolean isLocked(FileChannel file) throws IOException {
+    private static boolean acquire(FileChannel file) throws IOException {
         try {
             return file.tryLock() != null;
         } catch (OverlappingFileLockException inThisProcess) {

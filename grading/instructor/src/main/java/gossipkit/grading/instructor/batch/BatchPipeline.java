@@ -74,27 +74,23 @@ public final class BatchPipeline implements AutoCloseable {
         this.lock = new BatchLock(order.out());
     }
 
-    /**
-     * Returns when each submission has its report.
-     *
-     * @throws StoppedException if this process is ending
-     */
+    /** @throws StoppedException if this process ends before each submission has its report */
     public BatchResult run(List<Submission> submissions, Graders graders) {
         progress = new BatchProgress(0, submissions.size(), 0, 0);
-        List<Job> open = new ArrayList<>();
+        List<Job> toGrade = new ArrayList<>();
         for (Job job : jobs(reports.kind(), submissions)) {
             store.find(job)
                     .or(() -> store.findWider(job))
-                    .ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
+                    .ifPresentOrElse(cached -> write(job, cached), () -> toGrade.add(job));
         }
-        store.tellIfOutdated(open);
-        // The results so far needed no worker: they say nothing of how long the others will take.
+        store.tellIfOutdated(toGrade);
+        // The results so far needed no worker, so the estimate of the time left ignores them.
         progress = new BatchProgress(progress.done(), progress.total(), progress.done(), progress.ungraded());
-        if (!open.isEmpty()) {
-            graders.grade(open, this);
+        if (!toGrade.isEmpty()) {
+            graders.grade(toGrade, this);
         }
         grades.sort(Comparator.comparing(Grade::name));
-        return new BatchResult(grades, open.size());
+        return new BatchResult(grades, toGrade.size());
     }
 
     /** Makes one job of each group of identical submissions, and reports unreadable submissions at once. */
@@ -120,7 +116,6 @@ public final class BatchPipeline implements AutoCloseable {
         return store.findReusable(job);
     }
 
-    /** Caches a job's result, and writes its reports. */
     public void graded(Job job, JobResult result) {
         if (result.graderFault().isEmpty()) {
             store.keep(job.key(), result);
@@ -128,7 +123,6 @@ public final class BatchPipeline implements AutoCloseable {
         write(job, result);
     }
 
-    /** Writes the reports of a job that nobody can grade. */
     public void ungradable(Job job, Ungradable why) {
         for (Submission submission : job.submissions()) {
             write(
@@ -146,16 +140,16 @@ public final class BatchPipeline implements AutoCloseable {
         for (Submission submission : job.submissions()) {
             job.lost(submission)
                     .ifPresentOrElse(
-                            why -> write(submission, why, false), () -> count(reports.write(submission, result)));
+                            why -> write(submission, why, false), () -> recordGrade(reports.write(submission, result)));
         }
     }
 
     private void write(Submission submission, Ungradable why, boolean wasRead) {
         reports.write(submission, why, wasRead);
-        count(new Grade(submission.name(), why.verdict(), false));
+        recordGrade(new Grade(submission.name(), why.verdict(), false));
     }
 
-    private synchronized void count(Grade grade) {
+    private synchronized void recordGrade(Grade grade) {
         grades.add(grade);
         int ungraded = progress.ungraded() + (grade.verdict() == Verdict.GRADED ? 0 : 1);
         progress = new BatchProgress(progress.done() + 1, progress.total(), progress.before(), ungraded);

@@ -41,21 +41,21 @@ final class CloneBranches {
         return places.get(commit);
     }
 
-    /** The commit with the learner's last code change before {@code end}; empty if its code has that hash. */
+    /** The learner's last code change on any branch before {@code end}; empty if that code has the given hash. */
     Optional<Commit> newestOtherThan(String hash, Instant end) throws IOException {
-        List<Commit> same = new ArrayList<>();
+        List<Commit> tipsWithHash = new ArrayList<>();
         List<Commit> others = new ArrayList<>();
         for (Commit tip : tipsAt(end)) {
             if (history.codeOf(tip).equals(hash)) {
-                same.add(tip);
-            } else if (!handout.gave(tip)) {
+                tipsWithHash.add(tip);
+            } else if (!handout.suppliedCodeOf(tip)) {
                 others.add(history.originOf(tip));
             }
         }
         Optional<Commit> newest = others.stream().max(Comparator.comparing(Commit::time));
-        for (Commit tip : same) {
+        for (Commit tip : tipsWithHash) {
             if (newest.isPresent()
-                    && !handout.gave(tip)
+                    && !handout.suppliedCodeOf(tip)
                     && !history.originOf(tip).time().isBefore(newest.get().time())) {
                 return Optional.empty();
             }
@@ -63,7 +63,7 @@ final class CloneBranches {
         return newest;
     }
 
-    /** A branch's last commit before the end that has the code with that hash. */
+    /** A branch's last commit before {@code end} whose code has the given hash. */
     Optional<Commit> find(String hash, Instant end) throws IOException {
         for (Commit tip : tipsAt(end)) {
             if (history.codeOf(tip).equals(hash)) {

@@ -39,12 +39,12 @@ final class CloneFolder {
         if (!clones.stream().allMatch(CloneFolder::isClone)) {
             return Optional.empty();
         }
-        return only(clones, any -> true)
-                .or(() -> only(clones, clone -> clone.uploads().firstKey().endsWith("-" + lab)))
-                .or(() -> only(clones, clone -> !code.hashOf(clone).equals(GradedCodeHasher.NONE)));
+        return onlyMatch(clones, any -> true)
+                .or(() -> onlyMatch(clones, clone -> clone.uploads().firstKey().endsWith("-" + lab)))
+                .or(() -> onlyMatch(clones, clone -> !code.hashOf(clone).equals(GradedCodeHasher.NONE)));
     }
 
-    private static Optional<Submission> only(List<Submission> clones, Predicate<Submission> fits) {
+    private static Optional<Submission> onlyMatch(List<Submission> clones, Predicate<Submission> fits) {
         List<Submission> found = clones.stream().filter(fits).limit(2).toList();
         return found.stream().findFirst().filter(any -> found.size() == 1);
     }

@@ -18,29 +18,30 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
-    /** Does not advise a checkout, which would break the next pull and hide the next lab's work. */
+    /** A checkout is not advised, since it would break the next pull and hide the next lab's work. */
     private static final String SET_MARK = "enter the other mark as mark in --adjust";
 
     /** Adds the notices for a clone whose latest code is graded. That commit gives the hand-in time. */
     void checkLatest(Commit graded) throws IOException {
         try {
             boolean isLate = due.lateDays(graded.time()) > 0;
-            boolean isExplained = isLate && checkLateDate(graded);
+            boolean isLateByRedating = isLate && checkLateDate(graded);
             if (git.isShallow() && graded.isByKit()) {
-                otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
+                addOtherWorkNotice(
+                        "the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
             CloneBranches branches = new CloneBranches(git, history, repository.shared());
             String hash = history.codeOf(graded);
-            if (isLate && !isExplained) {
+            if (isLate && !isLateByRedating) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
             }
-            Optional<Commit> punctual = branches.newestOtherThan(hash, due.endOfGrace());
-            if (punctual.isPresent()) {
-                Commit work = punctual.get();
+            Optional<Commit> onTime = branches.newestOtherThan(hash, due.endOfGrace());
+            if (onTime.isPresent()) {
+                Commit work = onTime.get();
                 if (isLate || branches.placeOf(work).isEmpty()) {
-                    replaced(work, isLate);
+                    addReplacedWork(work, isLate);
                 } else {
-                    leftOut(work, branches);
+                    addNewerWork(work, branches);
                 }
             }
             // An instructor who has checked out a single commit has decided against late work.
@@ -56,28 +57,28 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
                         .filter(work -> due.lateDays(work.time()) > 0
                                 && branches.placeOf(work).isPresent());
                 if (late.isPresent()) {
-                    leftOut(late.get(), branches);
+                    addNewerWork(late.get(), branches);
                 }
             }
         } catch (UnusableException e) {
-            incomplete(e);
+            addSearchFailed(e);
         }
     }
 
-    /** @param punctual the last on-time commit of each merged branch; the first in the list is graded */
-    void checkAtDueTime(List<Commit> punctual) throws IOException {
-        String hash = punctual.isEmpty() ? GradedCodeHasher.NONE : history.codeOf(punctual.get(0));
-        if (punctual.size() > 1) {
-            notGraded(
-                    punctual.get(1),
-                    due.text(punctual.get(1))
+    /** @param onTime the last on-time commit of each merged branch; the first in the list is graded */
+    void checkAtDueTime(List<Commit> onTime) throws IOException {
+        String hash = onTime.isEmpty() ? GradedCodeHasher.NONE : history.codeOf(onTime.get(0));
+        if (onTime.size() > 1) {
+            addUngradedWork(
+                    onTime.get(1),
+                    due.text(onTime.get(1))
                             + " is also on time, but is not graded: its branch was merged after the deadline");
         }
         CloneBranches branches = new CloneBranches(git, history, repository.shared());
         Optional<Commit> newer = branches.newestOtherThan(hash, due.end())
-                .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent());
+                .filter(work -> onTime.size() < 2 || branches.placeOf(work).isPresent());
         if (newer.isPresent()) {
-            leftOut(newer.get(), branches);
+            addNewerWork(newer.get(), branches);
         }
         Optional<Commit> inGrace = branches.newestOtherThan(hash, due.endOfGrace())
                 .filter(work -> !work.time().isBefore(due.end()));
@@ -85,9 +86,9 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
             Commit work = inGrace.get();
             String text = due.text(work) + " is within the grace, which --at-deadline leaves out";
             if (branches.placeOf(work).isPresent()) {
-                notGraded(work, text);
+                addUngradedWork(work, text);
             } else {
-                otherWork(text, "to grade it, " + extend(work));
+                addOtherWorkNotice(text, "to grade it, " + extensionAdvice(work));
             }
         }
     }
@@ -96,49 +97,49 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
     void checkRebased(List<Commit> later) throws IOException {
         for (Commit commit : later) {
             if (!commit.isByKit() && commit.written().isBefore(due.end()) && history.changesCode(commit)) {
-                redated(commit);
+                addRedated(commit);
                 return;
             }
         }
     }
 
-    void published(Commit skipped) throws IOException {
+    void addHandoutCodeSkipped(Commit skipped) throws IOException {
         Commit origin = history.originOf(skipped);
         String text = "the code of " + due.text(origin) + " counts as the handout's, so it is not graded";
-        compare(origin, new Notice(Notice.Kind.OTHER_WORK, text, "if it is the learner's own, " + SET_MARK));
+        addForComparison(origin, new Notice(Notice.Kind.OTHER_WORK, text, "if it is the learner's own, " + SET_MARK));
     }
 
     /**
      * @param without the commit that would be graded if the late commit were the instructor's
      * @param wasPulledOver whether pulling the handout's update replaced that work, which must not lower the mark
      */
-    void precedesUpdate(Commit late, Commit without, boolean wasPulledOver) throws IOException {
+    void addLateBeforeUpdate(Commit late, Commit without, boolean wasPulledOver) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
                 + " Fewer than five clones have it, so the code counts as the learner's";
-        doubtOrigin(text, without, wasPulledOver);
+        addDoubtfulOrigin(text, without, wasPulledOver);
     }
 
     /** @param without the commit that would be graded if the shared commit were the instructor's */
-    void shared(Commit origin, Commit without) throws IOException {
+    void addSharedCode(Commit origin, Commit without) throws IOException {
         String text = "the graded code is from " + due.text(origin) + ", which another clone has too."
                 + " The kit cannot tell who wrote it, so the code counts as the learner's";
-        doubtOrigin(text, without, true);
+        addDoubtfulOrigin(text, without, true);
     }
 
-    private void doubtOrigin(String text, Commit without, boolean countsIfBetter) throws IOException {
+    private void addDoubtfulOrigin(String text, Commit without, boolean countsIfBetter) throws IOException {
         String remedy = "if the learner's work ends with " + due.text(history.originOf(without)) + ", " + SET_MARK;
         OtherVersion version = versionOf(without, new Notice(Notice.Kind.VERSION, text, remedy), countsIfBetter);
         repository.handIns().addOtherVersion(repository.submission().name(), version);
     }
 
-    void uncommitted() {
-        date(
+    void addUncommittedCode() {
+        addDateNotice(
                 "no commit has the code that is in the folder, so the time of the last commit's code counts",
                 HandInTracker.ENTER_DAYS);
     }
 
-    void incomplete(UnusableException cause) {
-        otherWork(
+    void addSearchFailed(UnusableException cause) {
+        addOtherWorkNotice(
                 "merged or rebased work may have been missed, since " + cause.getMessage(),
                 "look through the clone's branches, and set mark in --adjust");
     }
@@ -147,13 +148,13 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
     private boolean checkLateDate(Commit commit) {
         boolean isRedated = due.lateDays(commit.written()) < due.lateDays(commit.time());
         if (isRedated) {
-            redated(commit);
+            addRedated(commit);
         }
         if (commit.parents().size() > 1) {
-            merged("merge", commit);
+            addMergeDate("merge", commit);
         }
         if (git.isShallow()) {
-            date(
+            addDateNotice(
                     "the code may be older than its hand-in time, since this is a shallow clone, without its history",
                     UNSHALLOW);
         }
@@ -161,55 +162,56 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
     }
 
     /** Adds a notice on a squash merge. If the branch was deleted, only the commit's subject reveals it. */
-    private void checkSquash(Commit late, Optional<Commit> punctual) {
-        if (punctual.isPresent()) {
-            date(
-                    "the code counts as late, but " + due.text(punctual.get())
+    private void checkSquash(Commit late, Optional<Commit> onTime) {
+        if (onTime.isPresent()) {
+            addDateNotice(
+                    "the code counts as late, but " + due.text(onTime.get())
                             + " had it on time, as before a squash merge",
-                    "to accept it, " + extend(late));
+                    "to accept it, " + extensionAdvice(late));
         } else if (late.kind() == Commit.Kind.SQUASH) {
-            merged("squash merge", late);
+            addMergeDate("squash merge", late);
         }
     }
 
-    private void merged(String how, Commit commit) {
-        date(
+    private void addMergeDate(String how, Commit commit) {
+        addDateNotice(
                 "the code first appears in a " + how + ", " + due.text(commit),
-                "if the merged work was on time, " + extend(commit));
+                "if the merged work was on time, " + extensionAdvice(commit));
     }
 
-    private void redated(Commit commit) {
+    private void addRedated(Commit commit) {
         String cause = commit.kind() == Commit.Kind.MISDATED
                 ? ", but follows a commit with a later date"
                 : ", and probably rebased or amended";
-        date(
+        addDateNotice(
                 due.text(commit) + " was first written on " + due.text(commit.written()) + cause
                         + ". The later date counts",
-                "to accept it, " + extend(commit));
+                "to accept it, " + extensionAdvice(commit));
     }
 
-    private void replaced(Commit work, boolean isLate) throws IOException {
+    private void addReplacedWork(Commit work, boolean isLate) throws IOException {
         String text = (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time";
         Notice notice = new Notice(
                 Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandInTracker.OR_CONFIRM_DAYS);
         repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice, false));
     }
 
-    private void leftOut(Commit work, CloneBranches branches) throws IOException {
-        notGraded(
+    private void addNewerWork(Commit work, CloneBranches branches) throws IOException {
+        addUngradedWork(
                 work,
                 "newer code is not graded: " + due.text(work) + " is "
                         + branches.placeOf(work).orElse("on a branch that was merged after the deadline"));
     }
 
-    private void notGraded(Commit work, String text) throws IOException {
-        compare(work, new Notice(Notice.Kind.OTHER_WORK, text, "to count it, " + SET_MARK));
+    private void addUngradedWork(Commit work, String text) throws IOException {
+        addForComparison(work, new Notice(Notice.Kind.OTHER_WORK, text, "to count it, " + SET_MARK));
     }
 
-    private void compare(Commit other, Notice notice) throws IOException {
+    private void addForComparison(Commit other, Notice notice) throws IOException {
         repository.handIns().addOtherVersion(repository.submission().name(), versionOf(other, notice, false));
     }
 
+    /** Prepares another commit to be graded too, so that the notice can compare the two scores. */
     private OtherVersion versionOf(Commit commit, Notice notice, boolean countsIfBetter) throws IOException {
         Submission files;
         try {
@@ -228,18 +230,18 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
                 countsIfBetter);
     }
 
-    private String extend(Commit commit) {
+    private String extensionAdvice(Commit commit) {
         return "set until in --adjust to "
                 + PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
     }
 
-    private void date(String text, String remedy) {
+    private void addDateNotice(String text, String remedy) {
         repository
                 .handIns()
                 .addUnlessDaysAreTyped(repository.submission().name(), new Notice(Notice.Kind.HAND_IN, text, remedy));
     }
 
-    private void otherWork(String text, String remedy) {
+    private void addOtherWorkNotice(String text, String remedy) {
         repository
                 .handIns()
                 .addNotice(repository.submission().name(), new Notice(Notice.Kind.OTHER_WORK, text, remedy));

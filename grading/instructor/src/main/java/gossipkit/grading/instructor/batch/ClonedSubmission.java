@@ -16,7 +16,7 @@ import java.nio.file.Path;
 record ClonedSubmission(
         Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
 
-    /** Returns what is to be graded. To date commits, the deadline must have a time zone. */
+    /** The files to grade: the latest, or those at the due time. Dating commits needs a deadline with a time zone. */
     Submission read(boolean atDeadline) {
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(submission))) {
             if (atDeadline && git.isShallow()) {

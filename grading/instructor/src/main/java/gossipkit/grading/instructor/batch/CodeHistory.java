@@ -49,21 +49,21 @@ final class CodeHistory {
      * Finds the commit that dates the code with that hash: the newest before {@code end}, or else the earliest. Any
      * commit before {@code end} is on time, so usually only one has to be read.
      */
-    Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition counts) throws IOException {
+    Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition mayBeGraded) throws IOException {
         List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
         all.sort(Comparator.comparing((Commit commit) -> !commit.time().isBefore(end))
                 .thenComparing(commit -> Duration.between(end, commit.time()).abs())
-                // An update has the time of the commit before it.
+                // A handout update has its parent's time, so the learner's commit goes first.
                 .thenComparing(Commit::isByKit));
         for (Commit commit : all) {
-            if (codeOf(commit).equals(hash) && counts.test(commit)) {
+            if (codeOf(commit).equals(hash) && mayBeGraded.test(commit)) {
                 return Optional.of(commit);
             }
         }
         return Optional.empty();
     }
 
-    /** The branches' last commits, less the superseded ones: one for each code, in the same order. */
+    /** Drops superseded branch tips, and keeps one tip for each version of the code, in the same order. */
     List<Commit> latestOf(List<Commit> tips) throws IOException {
         Map<String, Commit> latest = new LinkedHashMap<>();
         for (Commit tip : tips) {
@@ -78,15 +78,15 @@ final class CodeHistory {
     /** Whether another branch has changed the code since the two forked, and this one has not. */
     private boolean isSuperseded(Commit tip, List<Commit> tips) throws IOException {
         for (Commit other : tips) {
-            Set<String> forked = other.equals(tip) ? Set.of() : codeAtFork(tip, other);
-            if (forked.contains(codeOf(tip)) && !forked.contains(codeOf(other))) {
+            Set<String> codeAtMergeBase = other.equals(tip) ? Set.of() : codeAtFork(tip, other);
+            if (codeAtMergeBase.contains(codeOf(tip)) && !codeAtMergeBase.contains(codeOf(other))) {
                 return true;
             }
         }
         return false;
     }
 
-    /** The code of each merge base. Unrelated histories both began with none. */
+    /** The code hash of each merge base. Unrelated histories count as forked from no code. */
     private Set<String> codeAtFork(Commit one, Commit other) throws IOException {
         Set<Commit> bases = ancestorsOf(one);
         bases.retainAll(ancestorsOf(other));
@@ -123,10 +123,10 @@ final class CodeHistory {
 
     /** The oldest ancestor from which the commit has inherited its code unchanged, or the commit itself. */
     Commit originOf(Commit commit) throws IOException {
-        List<Commit> heirs = new ArrayList<>();
+        List<Commit> descendants = new ArrayList<>();
         Commit oldest = commit;
         while (!origins.containsKey(oldest)) {
-            heirs.add(oldest);
+            descendants.add(oldest);
             Optional<Commit> parent = parentWithCodeOf(oldest);
             if (parent.isEmpty()) {
                 origins.put(oldest, oldest);
@@ -134,7 +134,7 @@ final class CodeHistory {
             oldest = parent.orElse(oldest);
         }
         Commit origin = origins.get(oldest);
-        heirs.forEach(heir -> origins.put(heir, origin));
+        descendants.forEach(heir -> origins.put(heir, origin));
         return origin;
     }
 

@@ -33,37 +33,38 @@ final class CodeOriginCheck {
     /** Adds the notices for suspicious code. Each names the commit that would be graded without that code. */
     void check(Commit handIn, Instant end, GitHistory.Condition hasGradedCode) throws IOException {
         if (followsSharedSources(handIn) && hasSharedCode(handIn) && hasGradedCode.test(handIn)) {
-            listShared(history.originOf(handIn), end);
+            addSharedCodeNotices(history.originOf(handIn), end);
         } else if (isLateBeforeUpdate(handIn)) {
             Commit late = history.originOf(handIn);
             Commit without = commits.lastBefore(end, this::isLateBeforeUpdate).get(0);
-            notices.precedesUpdate(late, without, !handout.hasPulledCode(without));
-            // An answer may also have replaced the learner's own late work.
+            notices.addLateBeforeUpdate(late, without, !handout.hasPulledCode(without));
+            // A published solution may also have replaced the learner's own late work.
             for (Commit parent : git.parentsOf(late)) {
                 if (isLateBeforeUpdate(parent)) {
-                    notices.precedesUpdate(late, parent, false);
+                    notices.addLateBeforeUpdate(late, parent, false);
                 }
             }
         }
     }
 
-    private void listShared(Commit origin, Instant end) throws IOException {
-        notices.shared(origin, commits.lastBefore(end, this::hasSharedCode).get(0));
+    private void addSharedCodeNotices(Commit origin, Instant end) throws IOException {
+        notices.addSharedCode(
+                origin, commits.lastBefore(end, this::hasSharedCode).get(0));
         if (hasLateCode(origin)) {
-            // A late answer may have replaced the work of partners who are not entered as a team.
-            Commit punctual = commits.lastBefore(end, this::hasLateCode).get(0);
+            // A late solution may have replaced the work of partners who are not entered as a team.
+            Commit onTime = commits.lastBefore(end, this::hasLateCode).get(0);
             Commit replaced = commits.lastBefore(
                             end, commit -> history.originOf(commit).equals(origin))
                     .get(0);
-            for (Commit work : new LinkedHashSet<>(List.of(punctual, replaced))) {
+            for (Commit work : new LinkedHashSet<>(List.of(onTime, replaced))) {
                 if (hasSharedCode(work)) {
-                    notices.shared(origin, work);
+                    notices.addSharedCode(origin, work);
                 }
             }
         }
     }
 
-    /** A quick test by ids, which spares most clones the search through older code, which a blobless clone lacks. */
+    /** Whether a shared commit in the history changed a source. Compares only ids: a blobless clone lacks old files. */
     private boolean followsSharedSources(Commit commit) throws IOException {
         return !git.lastWhere(List.of(commit), older -> isSharedEdit(older) && history.touchesSources(older))
                 .isEmpty();
@@ -75,7 +76,7 @@ final class CodeOriginCheck {
 
     private boolean isSharedEdit(Commit commit) {
         return commit.isEdit()
-                && repository.shared().holdersOf(commit).stream()
+                && repository.shared().clonesWith(commit).stream()
                         .anyMatch(other -> !repository
                                 .handIns()
                                 .isSameTeam(repository.submission().name(), other));
@@ -83,7 +84,7 @@ final class CodeOriginCheck {
 
     /** Whether the code is late and precedes a handout update: it may be a solution that only this learner pulled. */
     private boolean isLateBeforeUpdate(Commit commit) throws IOException {
-        return handout.isLearnersDespiteUpdate(commit) && hasLateCode(commit);
+        return handout.isOwnCodeBeforeUpdate(commit) && hasLateCode(commit);
     }
 
     private boolean hasLateCode(Commit commit) throws IOException {

@@ -44,7 +44,7 @@ record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<Ob
         return kind == Kind.BY_KIT;
     }
 
-    /** A repository that was made from a template has the starter in a first commit by somebody else. */
+    /** Any root commit counts: in a repository made from a template, the kit is not the starter's committer. */
     boolean isStarter() {
         return parents.isEmpty() || isByKit() && parents.size() == 1;
     }

@@ -25,7 +25,7 @@ final class CommitChoice {
     private final GradableCommits commits;
     private final DueTime due;
     private final CloneNotices notices;
-    private final CodeOriginCheck origin;
+    private final CodeOriginCheck originCheck;
 
     CommitChoice(ClonedSubmission repository, GitHistory git, boolean atDeadline) throws IOException {
         this.repository = repository;
@@ -44,18 +44,22 @@ final class CommitChoice {
                         .dueTimeOf(submission.name(), course.due())
                         .filter(any -> atDeadline || course.late().isPresent()));
         notices = new CloneNotices(repository, due, git, history);
-        origin = new CodeOriginCheck(repository, commits, notices);
+        originCheck = new CodeOriginCheck(repository, commits, notices);
     }
 
+    /**
+     * Chooses the newest work: the folder's files, or the last gradable commit with --at-deadline, in a bare clone, or
+     * if the folder holds only code that the instructor published. The commit with the chosen code gives the time.
+     */
     Submission latest() throws IOException {
         Commit last = commits.lastBefore(Instant.MAX).get(0);
-        boolean isCommit = atDeadline
+        boolean gradesCommit = atDeadline
                 || CloneFolder.isBare(submission)
                 || !last.equals(head) && repository.code().hashOf(submission).equals(history.codeOf(head));
-        Submission graded = isCommit ? repository.snapshot(last) : submission;
-        boolean skipsHead = isCommit && !last.equals(head);
+        Submission graded = gradesCommit ? repository.snapshot(last) : submission;
+        boolean skipsHead = gradesCommit && !last.equals(head);
         if (skipsHead) {
-            notices.published(head);
+            notices.addHandoutCodeSkipped(head);
         }
         Commit handIn = repository.course().late().isPresent()
                 ? handInOf(repository.code().hashOf(graded), last)
@@ -64,12 +68,12 @@ final class CommitChoice {
         Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
         repository.handIns().add(submission.name(), new HandInReceipt(time, false, note, Optional.empty()));
         try {
-            origin.check(
+            originCheck.check(
                     handIn,
                     Instant.MAX,
                     commit -> repository.code().hashOf(graded).equals(history.codeOf(commit)));
         } catch (UnusableException e) {
-            notices.incomplete(e);
+            notices.addSearchFailed(e);
         }
         notices.checkLatest(handIn);
         return graded;
@@ -78,12 +82,13 @@ final class CommitChoice {
     private Commit handInOf(String hash, Commit last) throws IOException {
         Optional<Commit> committed = history.handInOf(hash, due.end(), handout::mayBeGraded);
         if (committed.isEmpty()) {
-            notices.uncommitted();
+            notices.addUncommittedCode();
             committed = history.handInOf(history.codeOf(last), due.end(), handout::mayBeGraded);
         }
         return committed.orElseThrow();
     }
 
+    /** Chooses the last gradable commit before the due time. If that search fails, takes the last on-time commit. */
     Submission atDueTime() throws IOException {
         Instant end = due.end();
         List<Commit> tips = git.lastWhere(List.of(head), commit -> commit.time().isBefore(end));
@@ -93,35 +98,35 @@ final class CommitChoice {
         if (later.size() > LATER_COMMITS_MAX) {
             throw new UnusableException("has more than " + LATER_COMMITS_MAX + " commits after the deadline");
         }
-        List<Commit> latest = tips;
+        List<Commit> candidates = tips;
         boolean changedLater = !later.isEmpty();
         boolean mergedLater = false;
-        Optional<UnusableException> obstacle = Optional.empty();
+        Optional<UnusableException> searchFailure = Optional.empty();
         try {
-            latest = commits.lastBefore(end);
-            if (!latest.isEmpty()) {
-                Commit chosen = latest.get(0);
+            candidates = commits.lastBefore(end);
+            if (!candidates.isEmpty()) {
+                Commit chosen = candidates.get(0);
                 if (handout.mayBeGraded(tips.get(0))) {
-                    mergedLater = !chosen.equals(tips.get(0)) && !handout.gave(chosen);
+                    mergedLater = !chosen.equals(tips.get(0)) && !handout.suppliedCodeOf(chosen);
                 } else {
-                    notices.published(tips.get(0));
+                    notices.addHandoutCodeSkipped(tips.get(0));
                 }
                 changedLater = isChangedAfter(chosen);
-                origin.check(chosen, end, chosen::equals);
+                originCheck.check(chosen, end, chosen::equals);
             }
             if (changedLater) {
                 notices.checkRebased(later);
             }
-            notices.checkAtDueTime(latest);
+            notices.checkAtDueTime(candidates);
         } catch (UnusableException e) {
-            obstacle = Optional.of(e);
+            searchFailure = Optional.of(e);
         }
-        Commit commit = latest.stream()
+        Commit commit = candidates.stream()
                 .findFirst()
                 .orElseThrow(() ->
                         new UnusableException("has no commit before the deadline, " + due.text(end.minusSeconds(1))));
         Submission graded = repository.snapshot(commit);
-        obstacle.ifPresent(notices::incomplete);
+        searchFailure.ifPresent(notices::addSearchFailed);
         addReceipt(commit, later.size(), changedLater, mergedLater);
         return graded;
     }

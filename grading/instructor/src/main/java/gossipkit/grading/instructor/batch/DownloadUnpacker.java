@@ -51,11 +51,7 @@ public final class DownloadUnpacker implements AutoCloseable {
                 && path.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
-    /**
-     * The folder itself, or a temporary one with the files of a zip.
-     *
-     * @throws UsageError if the zip is damaged or too large
-     */
+    /** Unpacks a zip, or returns any other path unchanged. A damaged or oversized zip is a {@link UsageError}. */
     public Path folderOf(Path download) {
         if (!isZip(download)) {
             return download;
@@ -75,11 +71,11 @@ public final class DownloadUnpacker implements AutoCloseable {
             return folder;
         } catch (IOException | IllegalArgumentException e) {
             throw new UsageError(
-                    failure(download.toString(), e) + ": download it again, or unpack it and name the folder", e);
+                    failureText(download.toString(), e) + ": download it again, or unpack it and name the folder", e);
         }
     }
 
-    private static String failure(String name, Exception cause) {
+    private static String failureText(String name, Exception cause) {
         String why = cause instanceof FileSystemException refusal ? FileErrors.reason(refusal) : cause.getMessage();
         return Harmless.line(name, Harmless.CHARS_MAX) + " cannot be unpacked ("
                 + Harmless.line(String.valueOf(why), Harmless.CHARS_MAX) + ")";
@@ -93,7 +89,7 @@ public final class DownloadUnpacker implements AutoCloseable {
                 .map(damaged::get);
     }
 
-    /** Names that are not UTF-8 are in the format's original code page. */
+    /** If the entries' names are not UTF-8, reads them in the zip format's original code page. */
     private static ZipFile open(Path download) throws IOException {
         try {
             return new ZipFile(download.toFile());
@@ -124,12 +120,12 @@ public final class DownloadUnpacker implements AutoCloseable {
                 throw e;
             }
             if (FileKinds.mayHoldSource(name)) {
-                damaged.put(file, failure(name, e) + ": download it again, or unpack the download yourself");
+                damaged.put(file, failureText(name, e) + ": download it again, or unpack the download yourself");
             }
         }
     }
 
-    /** Keeps the start, which may name the learner, and the end, which tells the kind of file. */
+    /** Shortens an overlong name. Keeps the start, which may name the learner, and the end with the file's type. */
     private static String shortened(String name) {
         if (name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX) {
             return name;

@@ -13,7 +13,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
- * One submission's due time. Computes how late a commit is, in the time zone of the course's deadline.
+ * Computes how late a submission's commit is, in the time zone of the course's deadline.
  *
  * @param lastMinute the last minute that is on time; empty if no work can be late
  */
@@ -21,16 +21,16 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
 
     /** The first moment after the due time. */
     Instant end() {
-        return after(Duration.ZERO);
+        return endAfter(Duration.ZERO);
     }
 
     Instant endOfGrace() {
-        return after(policy().grace());
+        return endAfter(policy().grace());
     }
 
     /** The first moment at which work gets no mark. */
     Instant endOfLateDays() {
-        return policy().maxDays().map(days -> after(Duration.ofDays(days))).orElse(Instant.MAX);
+        return policy().maxDays().map(days -> endAfter(Duration.ofDays(days))).orElse(Instant.MAX);
     }
 
     long lateDays(Instant time) {
@@ -45,14 +45,14 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
 
     String text(Instant time) {
         return PlatformDate.text(local(time)) + " "
-                + zoned().map(Deadline::zone).orElse("UTC");
+                + deadlineWithZone().map(Deadline::zone).orElse("UTC");
     }
 
     LocalDateTime local(Instant time) {
         return LocalDateTime.ofInstant(time, zone());
     }
 
-    private Instant after(Duration delay) {
+    private Instant endAfter(Duration delay) {
         return lastMinute
                 .map(due -> due.plus(delay).plusMinutes(1).atZone(zone()).toInstant())
                 .orElse(Instant.MAX);
@@ -63,10 +63,10 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
     }
 
     private ZoneId zone() {
-        return zoned().flatMap(Deadline::zoneId).orElse(ZoneOffset.UTC);
+        return deadlineWithZone().flatMap(Deadline::zoneId).orElse(ZoneOffset.UTC);
     }
 
-    private Optional<Deadline> zoned() {
+    private Optional<Deadline> deadlineWithZone() {
         return course.due().filter(due -> due.zoneId().isPresent());
     }
 }

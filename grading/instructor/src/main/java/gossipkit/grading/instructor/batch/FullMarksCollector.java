@@ -21,7 +21,7 @@ public final class FullMarksCollector implements BatchPipeline.Reports {
 
     private final Lab lab;
     private final SortedMap<String, SubjectSources> candidates = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, String> faults = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, String> graderFaults = new ConcurrentSkipListMap<>();
 
     public FullMarksCollector(Lab lab) {
         this.lab = lab;
@@ -40,7 +40,7 @@ public final class FullMarksCollector implements BatchPipeline.Reports {
     @Override
     public Grade write(Submission submission, JobResult result) {
         GradeReport report = Rubric.scoredAnew(((TimedReport) result).report());
-        result.graderFault().ifPresent(reason -> faults.put(submission.name(), reason));
+        result.graderFault().ifPresent(reason -> graderFaults.put(submission.name(), reason));
         if (!report.score().equals(Points.of(report.maxScore()))) {
             candidates.remove(submission.name());
         }
@@ -51,18 +51,18 @@ public final class FullMarksCollector implements BatchPipeline.Reports {
     public void write(Submission submission, Ungradable why, boolean wasRead) {
         candidates.remove(submission.name());
         if (why.verdict() == Verdict.GRADER_ERROR) {
-            faults.put(submission.name(), why.reason());
+            graderFaults.put(submission.name(), why.reason());
         }
     }
 
     /** @throws GraderFault if the grader has failed on a submission, which might have had all points */
     public SortedMap<String, CompiledSubject> compile(IsolatedSubjects sandbox) {
-        if (!faults.isEmpty()) {
-            String name = faults.firstKey();
-            throw new GraderFault(Harmless.name(name) + " could not be graded: " + faults.get(name));
+        if (!graderFaults.isEmpty()) {
+            String name = graderFaults.firstKey();
+            throw new GraderFault(Harmless.name(name) + " could not be graded: " + graderFaults.get(name));
         }
-        SortedMap<String, CompiledSubject> classes = new TreeMap<>();
-        candidates.forEach((name, code) -> classes.put(name, Ungradable.orFault(() -> sandbox.compile(code))));
-        return classes;
+        SortedMap<String, CompiledSubject> compiled = new TreeMap<>();
+        candidates.forEach((name, code) -> compiled.put(name, Ungradable.orFault(() -> sandbox.compile(code))));
+        return compiled;
     }
 }

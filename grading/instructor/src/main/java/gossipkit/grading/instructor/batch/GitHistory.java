@@ -70,19 +70,18 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** A predicate on commits that may read the repository. */
     interface Condition {
         boolean test(Commit commit) throws IOException;
     }
 
     GitHistory(Path git) throws IOException {
         this.git = git;
-        try (Stream<Path> odd = Files.find(git, Integer.MAX_VALUE, this::isUnsafe)) {
-            if (!Files.isDirectory(git) || odd.findAny().isPresent()) {
+        try (Stream<Path> unsafeFiles = Files.find(git, Integer.MAX_VALUE, this::isUnsafe)) {
+            if (!Files.isDirectory(git) || unsafeFiles.findAny().isPresent()) {
                 throw new UnusableException("has a link in .git, which the kit does not follow: clone it again");
             }
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
         this.objects =
                 new ObjectDirectory(new Config(), git.resolve("objects").toFile(), new File[0], FS.DETECTED, null);
@@ -104,7 +103,7 @@ final class GitHistory implements AutoCloseable {
         try {
             return commit(new GitRefs(git).head());
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
     }
 
@@ -119,14 +118,14 @@ final class GitHistory implements AutoCloseable {
             for (Map.Entry<String, String> place : new GitRefs(git).places().entrySet()) {
                 ObjectId id = ObjectId.fromString(place.getKey());
                 if (reader.has(id)) {
-                    count(id, METADATA_BYTES_MAX);
+                    chargeForObject(id, METADATA_BYTES_MAX);
                     if (reader.open(id).getType() == Constants.OBJ_COMMIT) {
                         places.put(commit(id), place.getValue());
                     }
                 }
             }
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
         return places;
     }
@@ -140,28 +139,27 @@ final class GitHistory implements AutoCloseable {
         return parents;
     }
 
-    /** The given commits and all their ancestors. */
     Set<Commit> ancestorsOf(Collection<Commit> from) throws IOException {
         return walk(from, any -> false);
     }
 
-    /** The first commit that meets the condition on each way back from those commits, first parents first. */
+    /** The newest commit that meets the condition on each path back from the given commits, first parents first. */
     List<Commit> lastWhere(Collection<Commit> from, Condition condition) throws IOException {
         List<Commit> found = new ArrayList<>();
         walk(from, commit -> condition.test(commit) && found.add(commit));
         return found;
     }
 
-    /** The commits and their ancestors, depth first, first parents first. Stops where {@code isLast} holds. */
-    Set<Commit> walk(Collection<Commit> from, Condition isLast) throws IOException {
+    /** The commits and their ancestors, depth first, first parents first. Stops where {@code stopsAt} holds. */
+    Set<Commit> walk(Collection<Commit> from, Condition stopsAt) throws IOException {
         Set<Commit> seen = new LinkedHashSet<>();
-        Deque<Commit> open = new ArrayDeque<>(from);
-        while (!open.isEmpty()) {
-            Commit next = open.pop();
-            if (seen.add(next) && !isLast.test(next)) {
+        Deque<Commit> pending = new ArrayDeque<>(from);
+        while (!pending.isEmpty()) {
+            Commit next = pending.pop();
+            if (seen.add(next) && !stopsAt.test(next)) {
                 List<Commit> parents = parentsOf(next);
                 Collections.reverse(parents);
-                parents.forEach(open::push);
+                parents.forEach(pending::push);
             }
         }
         return seen;
@@ -170,12 +168,12 @@ final class GitHistory implements AutoCloseable {
     /** Reads a commit after its ancestors, whose dates it needs. Recursion could overflow the stack. */
     private Commit commit(ObjectId id) throws IOException {
         Map<ObjectId, Commit> undated = new HashMap<>();
-        Deque<ObjectId> open = new ArrayDeque<>(List.of(id));
-        while (!open.isEmpty()) {
-            ObjectId next = open.peek();
+        Deque<ObjectId> pending = new ArrayDeque<>(List.of(id));
+        while (!pending.isEmpty()) {
+            ObjectId next = pending.peek();
             if (commits.containsKey(next)) {
                 charge(WORK_PER_COMMIT);
-                open.pop();
+                pending.pop();
             } else if (undated.containsKey(next)) {
                 Commit read = undated.remove(next);
                 if (!commits.keySet().containsAll(read.parents())) {
@@ -184,14 +182,14 @@ final class GitHistory implements AutoCloseable {
                 commits.put(next, read.parents().stream().map(commits::get).reduce(read, Commit::notBefore));
             } else {
                 undated.put(next, parse(next));
-                undated.get(next).parents().forEach(open::push);
+                undated.get(next).parents().forEach(pending::push);
             }
         }
         return commits.get(id);
     }
 
     private Commit parse(ObjectId id) throws IOException {
-        count(id, METADATA_BYTES_MAX);
+        chargeForObject(id, METADATA_BYTES_MAX);
         RevCommit read = RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());
         charge(2L * WORK_PER_COMMIT * read.getParentCount());
         List<ObjectId> parents = new ArrayList<>();
@@ -207,7 +205,7 @@ final class GitHistory implements AutoCloseable {
         try {
             return reader.getObjectSize(blob, Constants.OBJ_BLOB);
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
     }
 
@@ -215,7 +213,7 @@ final class GitHistory implements AutoCloseable {
     SortedMap<String, Optional<ObjectId>> filesOf(Commit commit) throws IOException {
         SortedMap<String, Optional<ObjectId>> files = new TreeMap<>();
         try (TreeWalk walk = new TreeWalk(reader)) {
-            long bytesLeft = BYTES_MAX - count(commit.tree(), METADATA_BYTES_MAX);
+            long bytesLeft = BYTES_MAX - chargeForObject(commit.tree(), METADATA_BYTES_MAX);
             walk.addTree(commit.tree());
             for (int seen = 1; walk.next(); seen++) {
                 charge(WORK_PER_FILE);
@@ -223,7 +221,7 @@ final class GitHistory implements AutoCloseable {
                     throw new UnusableException("has more than " + FILES_MAX + " files, or too long a path");
                 }
                 if (walk.isSubtree() && !FileKinds.isLeftover(walk.getNameString())) {
-                    bytesLeft -= count(walk.getObjectId(0), Math.min(bytesLeft, METADATA_BYTES_MAX));
+                    bytesLeft -= chargeForObject(walk.getObjectId(0), Math.min(bytesLeft, METADATA_BYTES_MAX));
                     walk.enterSubtree();
                 } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE) {
                     files.put(walk.getPathString(), Optional.of(walk.getObjectId(0)));
@@ -232,31 +230,32 @@ final class GitHistory implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
         return files;
     }
 
     byte[] firstBytes(ObjectId blob, int bytesMax) throws IOException {
         try {
-            count(blob, BYTES_MAX);
+            chargeForObject(blob, BYTES_MAX);
             try (InputStream in = reader.open(blob).openStream()) {
                 return in.readNBytes(bytesMax);
             }
         } catch (IOException | RuntimeException e) {
-            throw damaged(e);
+            throw asUnusable(e);
         }
     }
 
     /** Explains a failure to read. JGit often reports a damaged repository by an unchecked exception. */
-    private UnusableException damaged(Exception failure) {
+    private UnusableException asUnusable(Exception failure) {
         if (failure instanceof MissingObjectException) {
             if (Files.exists(git.resolve("objects/info/alternates"))) {
                 return new UnusableException("is a shared clone, which borrows objects from another folder:"
                         + " run git repack -a -d in it, and then delete objects/info/alternates in its git folder");
             }
-            String[] promised = git.resolve("objects/pack").toFile().list((folder, name) -> name.endsWith(".promisor"));
-            if (promised != null && promised.length > 0) {
+            String[] promisors =
+                    git.resolve("objects/pack").toFile().list((folder, name) -> name.endsWith(".promisor"));
+            if (promisors != null && promisors.length > 0) {
                 return new UnusableException(
                         "is a blobless or treeless clone, without its older files:"
                                 + " run git config --unset remote.origin.partialclonefilter in it, and then git fetch --refetch");
@@ -268,7 +267,7 @@ final class GitHistory implements AutoCloseable {
                         + "): clone it again, with git's default options");
     }
 
-    private long count(ObjectId id, long bytesMax) throws IOException {
+    private long chargeForObject(ObjectId id, long bytesMax) throws IOException {
         long size = reader.getObjectSize(id, ObjectReader.OBJ_ANY);
         if (size > bytesMax) {
             throw new UnusableException(

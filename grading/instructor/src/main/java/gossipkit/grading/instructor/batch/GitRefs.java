@@ -31,7 +31,7 @@ final class GitRefs {
     private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
 
     private static final Pattern BRANCH_NAME = Pattern.compile("refs/(?:heads|remotes)/(.+)");
-    private static final String REPLACED = "no longer on a branch, as after a forced push";
+    private static final String FORMER_TIP = "no longer on a branch, as after a forced push";
 
     private final Path git;
     private final Reftables tables = new Reftables(this::charge);
@@ -90,20 +90,20 @@ final class GitRefs {
         });
         // The keys are strings: forged ObjectIds could all have one hash code, which makes a map slow.
         Map<String, String> places = new LinkedHashMap<>();
-        branches.forEach((name, id) -> add(id, "on the branch " + Harmless.name(name), places));
+        branches.forEach((name, id) -> addIds(id, "on the branch " + Harmless.name(name), places));
         // A pull from a URL, which is how RepoBee clones, leaves no remote branch.
-        add(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
+        addIds(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
         for (String logs : List.of("logs/refs/heads", "logs/refs/remotes")) {
             for (Path log : filesIn(git.resolve(logs))) {
-                add(text(log), REPLACED, places);
+                addIds(text(log), FORMER_TIP, places);
             }
         }
-        tables.branchLogs().forEach(line -> add(line, REPLACED, places));
+        tables.branchLogs().forEach(line -> addIds(line, FORMER_TIP, places));
         requireAtMost(places.size(), IDS_MAX);
         return places;
     }
 
-    private static void add(String lines, String place, Map<String, String> places) {
+    private static void addIds(String lines, String place, Map<String, String> places) {
         IDS.matcher(lines)
                 .results()
                 .flatMap(line -> Stream.of(line.group().split(" ")))

@@ -34,24 +34,27 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
      */
     public Submissions read(Submissions found, Gradebook gradebook) {
         HandInTracker handIns = gradebook.handIns();
-        boolean classes = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
-        boolean tests = !classes || gradebook.scheme().hasTestsPart();
+        boolean gradesCode = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
+        boolean gradesTests = !gradesCode || gradebook.scheme().hasTestsPart();
         List<Submission> all = found.all().stream()
                 .map(one -> (atDeadline || !lacksZone())
                                 && found.download().latestOf(one.name()).isEmpty()
                                 && unpacked.damageIn(one).isEmpty()
-                        ? CloneFolder.inside(one, order.lab().id(), new GradedCodeHasher(order.lab(), classes, tests))
+                        ? CloneFolder.inside(
+                                        one,
+                                        order.lab().id(),
+                                        new GradedCodeHasher(order.lab(), gradesCode, gradesTests))
                                 .orElse(one)
                         : one)
                 .toList();
         if (atDeadline && all.stream().noneMatch(CloneFolder::isClone)) {
             throw new UsageError("--at-deadline needs git clones, but no submission is a folder with .git in it");
         }
-        handIns.openRecord(order.out(), order.lab().id() + (classes ? " code" : "") + (tests ? " tests" : ""));
+        handIns.openRecord(order.out(), order.lab().id() + (gradesCode ? " code" : "") + (gradesTests ? " tests" : ""));
         SharedCommits shared = new SharedCommits(all);
         List<Submission> graded = new ArrayList<>();
         for (Submission one : all) {
-            GradedCodeHasher code = new GradedCodeHasher(order.lab(), classes, tests);
+            GradedCodeHasher code = new GradedCodeHasher(order.lab(), gradesCode, gradesTests);
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
                     .orElseGet(() -> read(one, found.download(), code, handIns, shared));
@@ -64,6 +67,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
         return new Submissions(graded, found.download());
     }
 
+    /** Dates one submission: a clone by its commits, an upload by its first attempt with the same code. */
     private Submission read(
             Submission one,
             SubmissionDownload download,

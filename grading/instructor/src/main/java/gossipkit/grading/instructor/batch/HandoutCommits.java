@@ -9,13 +9,13 @@ import java.util.Set;
 /** Tells which commits of a learner's clone came from the handout or its updates, and not from the learner. */
 final class HandoutCommits {
 
-    /** Fewer clones with the same commit may be those of partners. */
+    /** A commit is the instructor's if at least this many clones have it. Fewer clones may belong to partners. */
     private static final int CLONES_MIN = 5;
 
     private final CodeHistory history;
     private final SharedCommits shared;
-    private final Set<Commit> commits;
-    private final List<Commit> pulled;
+    private final Set<Commit> handoutCommits;
+    private final List<Commit> lastPulled;
     private final boolean hasOnlyStarters;
     private final Set<String> pulledCode = new HashSet<>();
 
@@ -23,18 +23,18 @@ final class HandoutCommits {
             throws IOException {
         this.history = history;
         this.shared = shared;
-        commits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));
-        pulled = git.lastWhere(tips, commits::contains);
-        hasOnlyStarters = commits.stream().allMatch(Commit::isStarter);
+        handoutCommits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));
+        lastPulled = git.lastWhere(tips, handoutCommits::contains);
+        hasOnlyStarters = handoutCommits.stream().allMatch(Commit::isStarter);
     }
 
     /** Whether the commit's code comes from the handout. A learner who wrote the same code first keeps it. */
-    boolean gave(Commit commit) throws IOException {
-        return hasPulledCode(commit) && !isLearnersDespiteUpdate(commit);
+    boolean suppliedCodeOf(Commit commit) throws IOException {
+        return hasPulledCode(commit) && !isOwnCodeBeforeUpdate(commit);
     }
 
     /** Whether the commit's code precedes a handout update, but still counts as the learner's. */
-    boolean isLearnersDespiteUpdate(Commit commit) throws IOException {
+    boolean isOwnCodeBeforeUpdate(Commit commit) throws IOException {
         if (hasOnlyStarters || !hasPulledCode(commit)) {
             return false;
         }
@@ -45,17 +45,19 @@ final class HandoutCommits {
     /** Whether the commit's code is in the history of the last update. */
     boolean hasPulledCode(Commit commit) throws IOException {
         if (pulledCode.isEmpty()) {
-            for (Commit one : pulled) {
+            for (Commit one : lastPulled) {
                 pulledCode.add(history.codeOf(one));
             }
         }
-        // Comparing the code first spares most clones the search through their commits.
-        return commits.contains(commit)
-                || pulledCode.contains(history.codeOf(commit)) && commits.contains(history.originOf(commit));
+        // The hashes are compared first, because originOf is slow.
+        return handoutCommits.contains(commit)
+                || pulledCode.contains(history.codeOf(commit)) && handoutCommits.contains(history.originOf(commit));
     }
 
     /** Whether the commit has the learner's code or the starter, and not what the instructor has published since. */
     boolean mayBeGraded(Commit commit) throws IOException {
-        return hasOnlyStarters || !gave(commit) || history.originOf(commit).isStarter();
+        return hasOnlyStarters
+                || !suppliedCodeOf(commit)
+                || history.originOf(commit).isStarter();
     }
 }

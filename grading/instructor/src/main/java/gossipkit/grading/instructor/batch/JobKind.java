@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record JobKind(Lab lab, Optional<String> mutants) {
 
-    /** Bounds the search among the subsets of the dropped tasks. */
+    /** Bounds {@link #widerHashes}, which tries subsets of the dropped tasks. */
     private static final int DROPPED_MAX = 10;
 
     /** The kind that runs the lab's checks on the learner's code. */
@@ -53,7 +53,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
                         .filter(index -> (subset >> index & 1) == 1)
                         .mapToObj(dropped::get)
                         .toList())
-                .map(fewer -> hash(files, fewer));
+                .map(droppedSubset -> hash(files, droppedSubset));
     }
 
     private String hash(String files, List<String> dropped) {

@@ -8,7 +8,7 @@ public sealed interface JobResult permits TimedReport, TestsGrade {
     /** Why the grader itself failed, if it did. */
     Optional<String> graderFault();
 
-    /** This result with nothing in it that leads to a hidden seed. */
+    /** This result without anything that could reveal a hidden seed. */
     JobResult withoutSeed();
 
     default Record asRecord() {

@@ -25,7 +25,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     private static final int ATTEMPTS = 2;
 
     private final Cores cores = Cores.ofMachine();
-    private final int size;
+    private final int workers;
     private final Duration limit;
     private final WorkerPool pool;
 
@@ -34,13 +34,14 @@ public final class LocalGraders implements Graders, AutoCloseable {
      * @param limit the wall-clock time for one submission, after which its worker counts as stuck
      * @param interrupted told if this process ends early, once all workers are gone
      */
-    public LocalGraders(Function<Path, List<String>> command, int size, Duration limit, Runnable interrupted) {
-        this.size = size;
+    public LocalGraders(Function<Path, List<String>> command, int workers, Duration limit, Runnable interrupted) {
+        this.workers = workers;
         this.limit = limit;
-        this.pool = new WorkerPool((number, folder) -> pinned(number, command.apply(folder)), size, interrupted);
+        this.pool =
+                new WorkerPool((number, folder) -> pinnedToCore(number, command.apply(folder)), workers, interrupted);
     }
 
-    private Program pinned(int number, List<String> command) {
+    private Program pinnedToCore(int number, List<String> command) {
         Program worker = new Program(
                 Stream.concat(cores.pin(number).stream(), command.stream()).toList());
         return Boolean.getBoolean(InheritedSettings.DEBUG) ? worker.showingErrors() : worker;
@@ -48,17 +49,17 @@ public final class LocalGraders implements Graders, AutoCloseable {
 
     /** How many threads may call {@link #grade(SeededRequest)} at the same time. */
     int size() {
-        return size;
+        return workers;
     }
 
     @Override
-    public void grade(List<Job> jobs, BatchPipeline answers) {
-        WorkerPool.inParallel(size, jobs, job -> {
+    public void grade(List<Job> jobs, BatchPipeline pipeline) {
+        WorkerPool.inParallel(workers, jobs, job -> {
             try {
-                SeededRequest request = new SeededRequest(job.request(), job.seed(), answers.findReusable(job));
-                answers.graded(job, attempt(worker -> ask(worker, request)));
+                SeededRequest request = new SeededRequest(job.request(), job.seed(), pipeline.findReusable(job));
+                pipeline.graded(job, withRetry(worker -> gradeOn(worker, request)));
             } catch (Ungradable why) {
-                answers.ungradable(job, why);
+                pipeline.ungradable(job, why);
             }
         });
     }
@@ -70,8 +71,8 @@ public final class LocalGraders implements Graders, AutoCloseable {
      * @throws Ungradable if two workers died while grading the submission
      */
     JobResult grade(SeededRequest request) throws Ungradable {
-        return attempt(worker -> {
-            JobResult result = ask(worker, request);
+        return withRetry(worker -> {
+            JobResult result = gradeOn(worker, request);
             if (result.graderFault().isPresent()) {
                 worker.kill();
                 throw new GraderFault(result.graderFault().get());
@@ -80,7 +81,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
         });
     }
 
-    private JobResult attempt(WorkerPool.Task<JobResult> grading) throws Ungradable {
+    private JobResult withRetry(WorkerPool.Task<JobResult> grading) throws Ungradable {
         String fault = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
@@ -92,10 +93,10 @@ public final class LocalGraders implements Graders, AutoCloseable {
         throw new Ungradable(Verdict.GRADER_ERROR, BatchWorker.NAME, fault);
     }
 
-    private JobResult ask(Worker worker, SeededRequest seeded) throws Worker.Died {
+    private JobResult gradeOn(Worker worker, SeededRequest seeded) throws Worker.Died {
         long start = System.nanoTime();
-        CompletableFuture<Void> alarm = new CompletableFuture<>();
-        alarm.completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(worker::kill);
+        CompletableFuture<Void> timeout = new CompletableFuture<>();
+        timeout.completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(worker::kill);
         try {
             worker.send(seeded);
             if (seeded.request().mutants().isPresent()) {
@@ -105,9 +106,9 @@ public final class LocalGraders implements Graders, AutoCloseable {
             return new TimedReport(
                     graded.report(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), graded.reuse());
         } catch (Worker.Died e) {
-            throw alarm.isDone() ? new Worker.Died("did not finish within " + limit.toSeconds() + " s") : e;
+            throw timeout.isDone() ? new Worker.Died("did not finish within " + limit.toSeconds() + " s") : e;
         } finally {
-            alarm.cancel(false);
+            timeout.cancel(false);
         }
     }
 

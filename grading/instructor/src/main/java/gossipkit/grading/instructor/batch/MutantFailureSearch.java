@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class MutantFailureSearch {
 
-    /** The least similarity for a rerun. A mutant with one failed check is 50 % like a submission with two. */
+    /** The least similarity for a rerun. Sharing one of a submission's two failed checks gives 50 %. */
     private static final int CANDIDATE_PERCENT_MIN = 50;
 
     private static final int CANDIDATES_MAX = 3;
@@ -39,13 +39,12 @@ public final class MutantFailureSearch {
     private final CheckCatalogue catalogue;
     private final FailureRecord record;
     private final Seed seed;
-    private final FailureRecord kept;
-    private final Map<KnownMutant, List<String>> failed = new HashMap<>();
+    private final FailureRecord cached;
+    private final Map<KnownMutant, List<String>> failedChecks = new HashMap<>();
 
     /**
      * @param mutants the lab's mutants, without those of the bonus
      * @param committed the file of the lab's record
-     * @param seed the seed of the batch
      * @param folder where results are cached for later calls
      */
     public MutantFailureSearch(List<KnownMutant> mutants, MutantRun run, Path committed, Seed seed, Path folder) {
@@ -53,7 +52,7 @@ public final class MutantFailureSearch {
         this.catalogue = run.catalogue();
         this.record = FailureRecord.committed(committed, run);
         this.seed = seed;
-        this.kept = FailureRecord.kept(folder.resolve("mutants-" + seed + ".txt"), run, seed.value());
+        this.cached = FailureRecord.kept(folder.resolve("mutants-" + seed + ".txt"), run, seed.value());
     }
 
     /**
@@ -68,18 +67,20 @@ public final class MutantFailureSearch {
     public Map<KnownMutant, List<String>> find(
             List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> beforeGrading) {
         List<KnownMutant> missing = record.missing(mutants);
-        tellOfGrading(missing, beforeGrading);
+        announceGrading(missing, beforeGrading);
         List<KnownMutant> recorded =
                 mutants.stream().filter(mutant -> !missing.contains(mutant)).toList();
-        List<CheckInfo> unrecorded =
-                all().stream().filter(check -> !FailureRecord.covers(check)).toList();
-        recorded.forEach(mutant -> failed.put(mutant, record.failed(mutant)));
+        List<CheckInfo> unrecorded = allChecks().stream()
+                .filter(check -> !FailureRecord.covers(check))
+                .toList();
+        recorded.forEach(mutant -> failedChecks.put(mutant, record.failed(mutant)));
         List<KnownMutant> toComplete = List.of();
         if (!unrecorded.isEmpty()) {
-            failed.values()
+            failedChecks
+                    .values()
                     .removeIf(ids ->
                             failures.stream().noneMatch(submission -> canBeNear(submission, ids, unrecorded, terms)));
-            toComplete = recorded.stream().filter(failed::containsKey).toList();
+            toComplete = recorded.stream().filter(failedChecks::containsKey).toList();
         }
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
         int total = toComplete.size() + missing.size() + toCompare.size();
@@ -89,21 +90,23 @@ public final class MutantFailureSearch {
             progress.ended(++done, total);
         }
         for (KnownMutant mutant : missing) {
-            failed.put(mutant, kept.failed(mutant));
+            failedChecks.put(mutant, cached.failed(mutant));
             progress.ended(++done, total);
         }
-        failed.replaceAll((mutant, ids) ->
+        failedChecks.replaceAll((mutant, ids) ->
                 ids.stream().filter(id -> !terms.dropsCheck(id)).toList());
-        failed.keySet().removeIf(mutant -> terms.drops(mutant.declared()));
+        failedChecks.keySet().removeIf(mutant -> terms.drops(mutant.declared()));
         for (List<String> submission : toCompare) {
-            lookForMatch(
-                    submission, recorded.stream().filter(failed::containsKey).toList(), terms);
+            rerunNearestMutants(
+                    submission,
+                    recorded.stream().filter(failedChecks::containsKey).toList(),
+                    terms);
             progress.ended(++done, total);
         }
-        return failed;
+        return failedChecks;
     }
 
-    /** Whether a mutant would count as near if it failed exactly the submission's share of the unrecorded checks. */
+    /** Whether the mutant could resemble the submission, if both fail the same checks of those not in the record. */
     private boolean canBeNear(
             List<String> submission, List<String> ofMutant, List<CheckInfo> unrecorded, CourseTerms terms) {
         List<String> atBest = Stream.concat(
@@ -114,8 +117,8 @@ public final class MutantFailureSearch {
         return !atBest.isEmpty() && Likeness.percent(submission, atBest) >= percentMin;
     }
 
-    private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {
-        int count = kept.missing(missing).size();
+    private void announceGrading(List<KnownMutant> missing, Consumer<String> notices) {
+        int count = cached.missing(missing).size();
         if (count > 0) {
             notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with"
                     + (ActiveCourse.folder().isPresent()
@@ -127,48 +130,50 @@ public final class MutantFailureSearch {
         }
     }
 
-    private void lookForMatch(List<String> submission, List<KnownMutant> recorded, CourseTerms terms) {
+    private void rerunNearestMutants(List<String> submission, List<KnownMutant> recorded, CourseTerms terms) {
         List<KnownMutant> candidates = recorded.stream()
-                .filter(mutant -> percent(submission, mutant) >= CANDIDATE_PERCENT_MIN)
-                .sorted(Comparator.comparing(mutant -> -percent(submission, mutant)))
+                .filter(mutant -> similarityPercent(submission, mutant) >= CANDIDATE_PERCENT_MIN)
+                .sorted(Comparator.comparing(mutant -> -similarityPercent(submission, mutant)))
                 .limit(CANDIDATES_MAX)
                 .toList();
         for (KnownMutant candidate : candidates) {
-            if (!failed.containsValue(submission)) {
+            if (!failedChecks.containsValue(submission)) {
                 runAgain(
                         candidate,
-                        differences(submission, failed.get(candidate)).stream()
+                        differences(submission, failedChecks.get(candidate)).stream()
                                 .filter(check -> !terms.dropsCheck(check.id()))
                                 .toList());
             }
         }
     }
 
-    private int percent(List<String> submission, KnownMutant mutant) {
-        return Likeness.percent(submission, failed.get(mutant));
+    private int similarityPercent(List<String> submission, KnownMutant mutant) {
+        return Likeness.percent(submission, failedChecks.get(mutant));
     }
 
-    /** The checks in only one list, or all checks if the determinism check, which needs them, is among those. */
-    private List<CheckInfo> differences(List<String> some, List<String> others) {
-        List<CheckInfo> different = all().stream()
-                .filter(check -> some.contains(check.id()) != others.contains(check.id()))
+    /** The checks in exactly one list. If these include the determinism check, which needs all others, all checks. */
+    private List<CheckInfo> differences(List<String> checks, List<String> others) {
+        List<CheckInfo> different = allChecks().stream()
+                .filter(check -> checks.contains(check.id()) != others.contains(check.id()))
                 .toList();
         Optional<String> determinism = catalogue.lab().exercise().determinism().map(Part.Determinism::check);
-        return different.stream().anyMatch(check -> determinism.equals(Optional.of(check.id()))) ? all() : different;
+        return different.stream().anyMatch(check -> determinism.equals(Optional.of(check.id())))
+                ? allChecks()
+                : different;
     }
 
-    private void runAgain(KnownMutant mutant, List<CheckInfo> some) {
-        List<String> before = failed.get(mutant);
-        List<String> now = kept.failed(mutant, some);
-        failed.put(
+    private void runAgain(KnownMutant mutant, List<CheckInfo> checks) {
+        List<String> before = failedChecks.get(mutant);
+        List<String> now = cached.failed(mutant, checks);
+        failedChecks.put(
                 mutant,
-                all().stream()
-                        .filter(check -> (some.contains(check) ? now : before).contains(check.id()))
+                allChecks().stream()
+                        .filter(check -> (checks.contains(check) ? now : before).contains(check.id()))
                         .map(CheckInfo::id)
                         .toList());
     }
 
-    private List<CheckInfo> all() {
+    private List<CheckInfo> allChecks() {
         return catalogue.base();
     }
 }

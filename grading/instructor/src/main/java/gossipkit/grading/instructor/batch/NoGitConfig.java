@@ -14,7 +14,7 @@ final class NoGitConfig extends SystemReader.Delegate {
     @Override
     public FileBasedConfig getUserConfig() {
         return new FileBasedConfig(null, FS.DETECTED) {
-            /** Without a resolution for file times, JGit measures one with files in the clone, and saves it. */
+            /** Fixes the resolution of file times. JGit would otherwise measure it with files in the clone. */
             @Override
             public String getString(String section, String subsection, String name) {
                 return name.equals("timestampResolution") ? "2 seconds" : null;

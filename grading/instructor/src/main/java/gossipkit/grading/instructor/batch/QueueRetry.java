@@ -36,13 +36,11 @@ public final class QueueRetry {
     }
 
     /**
-     * Returns when the work is done.
-     *
      * @throws GraderFault if the server stays away for too long, or refuses the work
      * @throws StoppedException if this thread is interrupted
      */
     public void run(Work work) {
-        if (attempt(work)) {
+        if (tryOnce(work)) {
             return;
         }
         notices.accept(
@@ -54,11 +52,11 @@ public final class QueueRetry {
                         + outageMax.toMinutes() + " minutes. When it is back, run the same command to resume");
             }
             pause();
-        } while (!attempt(work));
+        } while (!tryOnce(work));
         notices.accept("the queue " + address + " answers again");
     }
 
-    private boolean attempt(Work work) {
+    private boolean tryOnce(Work work) {
         try {
             work.run();
             return true;
@@ -85,7 +83,6 @@ public final class QueueRetry {
         }
     }
 
-    /** Waits a moment before the database is asked again. */
     static void pause() {
         try {
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());

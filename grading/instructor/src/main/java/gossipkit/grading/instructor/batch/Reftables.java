@@ -46,7 +46,7 @@ final class Reftables {
     Map<String, String> refs() throws IOException {
         Map<String, String> refs = new TreeMap<>();
         for (byte[] bytes : tables) {
-            if (logBytesAt(ByteBuffer.wrap(bytes), FILE_HEADER_BYTES) > 0) {
+            if (logBlockSizeAt(ByteBuffer.wrap(bytes), FILE_HEADER_BYTES) > 0) {
                 continue;
             }
             ReftableReader table = new ReftableReader(new ChargedBlocks(BlockSource.from(bytes)));
@@ -84,7 +84,7 @@ final class Reftables {
             try {
                 ByteBuffer table = ByteBuffer.wrap(bytes);
                 table.position((int) Math.max(FILE_HEADER_BYTES, table.getLong(bytes.length - LOG_POSITION_FROM_END)));
-                while (logBytesAt(table, table.position()) > 0) {
+                while (logBlockSizeAt(table, table.position()) > 0) {
                     readLogs(inflate(table, zlib), moves);
                 }
             } catch (DataFormatException
@@ -101,13 +101,13 @@ final class Reftables {
     }
 
     /** A log block begins with a g, and three bytes for its unpacked size. Any other block gives 0. */
-    private static int logBytesAt(ByteBuffer table, int start) {
+    private static int logBlockSizeAt(ByteBuffer table, int start) {
         return table.limit() >= start + Integer.BYTES && table.get(start) == 'g' ? table.getInt(start) & 0xffffff : 0;
     }
 
     /** The records of the next log block. They are followed by offsets of three bytes each, and the count of those. */
     private ByteBuffer inflate(ByteBuffer table, Inflater zlib) throws IOException, DataFormatException {
-        ByteBuffer block = ByteBuffer.allocate(logBytesAt(table, table.position()));
+        ByteBuffer block = ByteBuffer.allocate(logBlockSizeAt(table, table.position()));
         budget.accept(block.capacity());
         zlib.reset();
         zlib.setInput(table.position(table.position() + Integer.BYTES));
@@ -120,6 +120,7 @@ final class Reftables {
         String key = "";
         while (records.hasRemaining()) {
             String prefix = key.substring(0, varint(records));
+            // The low three bits are the record's type, where 0 means deleted.
             int lengthAndType = varint(records);
             key = prefix + StandardCharsets.ISO_8859_1.decode(take(records, lengthAndType >> 3));
             budget.accept(RECORD_BYTES + key.length());
@@ -171,7 +172,7 @@ final class Reftables {
         public ByteBuffer read(long position, int size) throws IOException {
             budget.accept(Math.max(size, RECORD_BYTES));
             ByteBuffer block = source.read(position, size);
-            budget.accept(logBytesAt(block, position == 0 ? FILE_HEADER_BYTES : 0));
+            budget.accept(logBlockSizeAt(block, position == 0 ? FILE_HEADER_BYTES : 0));
             return block;
         }
 

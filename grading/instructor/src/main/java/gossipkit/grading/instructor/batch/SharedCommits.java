@@ -12,25 +12,25 @@ import org.apache.commons.io.function.IOFunction;
 /** Records which clones of a batch have each commit, to tell a learner's own commits from shared ones. */
 final class SharedCommits {
 
-    /** The most commits of one walk whose holder is recorded, so that huge histories do not fill the memory. */
+    /** Limits the commits stored per call of {@link #recordClone}, so that huge histories do not fill the memory. */
     private static final int COMMITS_MAX = 20_000;
 
     // The keys are strings, which keeps a map fast even if forged ids all have one hash code.
-    private final Map<String, Integer> clonesByCommit = new HashMap<>();
-    private final Map<String, Set<String>> holdersByCommit = new HashMap<>();
+    private final Map<String, Integer> checkoutsByCommit = new HashMap<>();
+    private final Map<String, Set<String>> cloneNamesByCommit = new HashMap<>();
 
     SharedCommits(List<Submission> submissions) {
         submissions.stream().filter(CloneFolder::isClone).forEach(clone -> {
             Set<Commit> checkedOut = commitsOf(clone, git -> Set.of(git.head()));
-            checkedOut.forEach(commit -> clonesByCommit.merge(commit.id().name(), 1, Integer::sum));
-            addHolder(clone, checkedOut);
-            addHolder(clone, commitsOf(clone, git -> git.places().keySet()));
+            checkedOut.forEach(commit -> checkoutsByCommit.merge(commit.id().name(), 1, Integer::sum));
+            recordClone(clone, checkedOut);
+            recordClone(clone, commitsOf(clone, git -> git.places().keySet()));
         });
     }
 
-    private void addHolder(Submission clone, Set<Commit> commits) {
+    private void recordClone(Submission clone, Set<Commit> commits) {
         for (Commit commit : commits.stream().limit(COMMITS_MAX).toList()) {
-            holdersByCommit
+            cloneNamesByCommit
                     .computeIfAbsent(commit.id().name(), first -> new HashSet<>())
                     .add(clone.name());
         }
@@ -38,12 +38,12 @@ final class SharedCommits {
 
     /** Counts the clones that have the commit in the history of what is checked out. */
     int countClonesWith(Commit commit) {
-        return clonesByCommit.getOrDefault(commit.id().name(), 0);
+        return checkoutsByCommit.getOrDefault(commit.id().name(), 0);
     }
 
     /** The names of the clones that have the commit, checked out or not. */
-    Set<String> holdersOf(Commit commit) {
-        return holdersByCommit.getOrDefault(commit.id().name(), Set.of());
+    Set<String> clonesWith(Commit commit) {
+        return cloneNamesByCommit.getOrDefault(commit.id().name(), Set.of());
     }
 
     private static Set<Commit> commitsOf(Submission clone, IOFunction<GitHistory, Set<Commit>> tips) {

@@ -17,11 +17,7 @@ final class StaleReports {
 
     private StaleReports() {}
 
-    /**
-     * Moves all other folders of reports out of {@code top/reports}.
-     *
-     * @param written the names of the folders that this batch has written there
-     */
+    /** Moves each folder of reports out of {@code top/reports}, unless {@code written} has its name. */
     static void setAside(Path top, List<String> written, Consumer<String> notices) {
         Path reports = top.resolve("reports");
         if (!Files.isDirectory(reports)) {
@@ -31,7 +27,7 @@ final class StaleReports {
             int moved = 0;
             for (Path folder : PathOrder.list(reports, Files::isDirectory)) {
                 if (REPORTS.stream().map(folder::resolve).anyMatch(Files::exists) && !isAmong(folder, written)) {
-                    Files.move(folder, freePlace(Files.createDirectories(top.resolve(ASIDE)), folder));
+                    Files.move(folder, unusedPath(Files.createDirectories(top.resolve(ASIDE)), folder));
                     moved++;
                 }
             }
@@ -55,7 +51,7 @@ final class StaleReports {
         return false;
     }
 
-    private static Path freePlace(Path aside, Path folder) {
+    private static Path unusedPath(Path aside, Path folder) {
         Path place = aside.resolve(folder.getFileName());
         for (int number = 2; Files.exists(place); number++) {
             place = aside.resolve(folder.getFileName() + "-" + number);

@@ -10,7 +10,6 @@ import java.util.Optional;
  * The result of running a learner's own tests in a batch. It has no points, since a mutant's worth may change.
  *
  * @param reason why the tests were not graded
- * @param isolation where the tests ran
  */
 public record TestsGrade(Verdict verdict, Optional<String> reason, Isolation isolation, TestResults results)
         implements JobResult {
@@ -24,7 +23,7 @@ public record TestsGrade(Verdict verdict, Optional<String> reason, Isolation iso
         return reason.filter(any -> verdict == Verdict.GRADER_ERROR);
     }
 
-    /** Tests never get a hidden seed itself. */
+    /** Nothing to remove: learners' tests run with a seed derived from the hidden one. */
     @Override
     public TestsGrade withoutSeed() {
         return this;

@@ -171,7 +171,7 @@ final class BatchCommand extends Subcommand {
             return code;
         }
         TestsReports first = testsReports(order, opened);
-        return graders -> run.gradeBefore(first, code, graders);
+        return graders -> run.gradeTestsThenCode(first, code, graders);
     }
 
     private TestsReports testsReports(BatchOrder order, GradebookOptions.Opened opened) {

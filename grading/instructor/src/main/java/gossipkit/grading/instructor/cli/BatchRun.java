@@ -30,7 +30,7 @@ import picocli.CommandLine;
 /** Runs a batch of code or of tests, and shows its progress and its summary. */
 final class BatchRun {
 
-    private static final List<String> FOR_CLASSES_ONLY =
+    private static final List<String> CODE_ONLY_OPTIONS =
             List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
 
     private final Terminal terminal;
@@ -38,7 +38,7 @@ final class BatchRun {
     private final Submissions submissions;
     private final Gradebook gradebook;
     private final GradebookOptions.Opened opened;
-    private final Set<String> toldForOthers = ConcurrentHashMap.newKeySet();
+    private final Set<String> alreadyShown = ConcurrentHashMap.newKeySet();
 
     BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
         this.terminal = terminal;
@@ -60,7 +60,7 @@ final class BatchRun {
     /** @throws UsageError if an option is for the other kind of batch */
     static void requireOwnOptions(CommandLine command, boolean tests, boolean testsPart, IsolationOption isolation) {
         List<String> forTests = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
-        for (String option : tests ? FOR_CLASSES_ONLY : forTests) {
+        for (String option : tests ? CODE_ONLY_OPTIONS : forTests) {
             if (command.getParseResult().hasMatchedOption(option)) {
                 throw new UsageError(option
                         + (tests ? " does not work with --tests or a tests-only lab" : " works only with --tests")
@@ -72,8 +72,7 @@ final class BatchRun {
         }
     }
 
-    /** Grades the tests as a part of the mark, and then runs the batch of the code. */
-    ExitStatus gradeBefore(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
+    ExitStatus gradeTestsThenCode(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
         boolean othersGraded = gradeOtherVersions(tests, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions' tests");
@@ -85,8 +84,8 @@ final class BatchRun {
         if (result.faults() == 0) {
             return othersGraded ? status : ExitStatus.FAULT;
         }
-        terminal.notice(
-                "the grader itself failed on the tests of " + count(result.faults()) + ": run the command again");
+        terminal.notice("the grader itself failed on the tests of " + submissionCount(result.faults())
+                + ": run the command again");
         return ExitStatus.FAULT;
     }
 
@@ -99,9 +98,9 @@ final class BatchRun {
             result = pipeline.run(submissions.all(), graders);
             pipeline.finish(submissions.all());
         }
-        show(result);
+        printSummary(result);
         if (result.faults() > 0) {
-            terminal.notice("the grader itself failed on " + count(result.faults())
+            terminal.notice("the grader itself failed on " + submissionCount(result.faults())
                     + ": see GRADER_ERROR in grades.csv, and run the command again");
         }
         return othersGraded && result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
@@ -124,23 +123,23 @@ final class BatchRun {
         return result.faults() == 0;
     }
 
-    private static String count(long submissions) {
+    private static String submissionCount(long submissions) {
         return submissions + (submissions == 1 ? " submission" : " submissions");
     }
 
     private BatchPipeline pipeline(BatchPipeline.Reports reports, ProgressLine line) {
-        // The other commits and the submissions share a cache, so both runs would say the same about it.
+        // The other commits and the submissions share a cache, so a notice about it is shown only once.
         Consumer<String> notices = text -> {
-            if (reports instanceof OtherVersionScores ? toldForOthers.add(text) : !toldForOthers.contains(text)) {
+            if (reports instanceof OtherVersionScores ? alreadyShown.add(text) : !alreadyShown.contains(text)) {
                 terminal.notice(text);
             }
         };
         return new BatchPipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), notices);
     }
 
-    private void show(BatchResult result) {
+    private void printSummary(BatchResult result) {
         boolean ofCode = gradebook.scheme().work() == MarkingScheme.Work.CODE;
-        String all = count(result.grades().size());
+        String all = submissionCount(result.grades().size());
         List<String> lines = new ArrayList<>();
         if (ofCode) {
             lines.add(all + ": " + result.counts());

@@ -49,7 +49,7 @@ final class CourseCommand extends Subcommand {
         return ExitStatus.OK.code();
     }
 
-    /** Does not validate the course: an invalid course is rejected before any command runs. */
+    /** The course's syntax needs no check here: an invalid course is rejected before any command runs. */
     @Command(name = "check", description = "Read the course that --course names, and list what it changes in each lab.")
     int check() {
         CourseFolder course = ActiveCourse.folder()

@@ -182,7 +182,8 @@ final class GradebookOptions {
 
     /** A course holds code, so the kit loads only one that the user names. */
     private static void requireCourse(KeptOptions kept) {
-        Optional<String> before = kept.omitted("course", ActiveCourse.folder().map(CourseFolder::root));
+        Optional<String> before =
+                kept.keepOrRecall("course", ActiveCourse.folder().map(CourseFolder::root));
         if (before.isPresent()) {
             throw new UsageError("the marks in " + kept.out() + " follow a course: add --course " + before.get()
                     + ". To mark without it, add --forget course");
@@ -195,7 +196,7 @@ final class GradebookOptions {
             throw new UsageError("--late-cost must be from 0 to 100: " + cost.get());
         }
         LatePolicy policy = course.late().orElse(LatePolicy.DEFAULT);
-        return cost.map(BigDecimal::valueOf).map(policy::costing).orElse(policy);
+        return cost.map(BigDecimal::valueOf).map(policy::withPointsPerDay).orElse(policy);
     }
 
     private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptOptions kept) {

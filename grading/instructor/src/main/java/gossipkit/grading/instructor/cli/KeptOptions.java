@@ -56,40 +56,41 @@ final class KeptOptions {
             "seed",
             "show-hidden");
 
-    private static final String LAB = "lab.txt";
-    private static final String FITTED = "fitted-names";
-    private static final List<String> NAMING = List.of("adjust", "late", "groups");
-    private static final List<String> ADJUSTING = List.of("adjust", "late");
+    private static final String LAB_FILE = "lab.txt";
+    private static final String MATCHED_NAMES = "fitted-names";
+    private static final List<String> TABLES_WITH_NAMES = List.of("adjust", "late", "groups");
+    private static final List<String> ADJUSTMENT_TABLES = List.of("adjust", "late");
     private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
     private final Path out;
     private final Path folder;
     private final Consumer<String> notices;
-    private final Map<String, byte[]> given = new TreeMap<>();
-    private final List<String> replaced = new ArrayList<>();
+    private final Map<String, byte[]> filesToWrite = new TreeMap<>();
+    private final List<String> filesToDrop = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> inherited = new TreeMap<>();
     private final LastRun lastRun;
     private final UnknownNamePolicy unknownNames = new UnknownNamePolicy(this::warn);
 
-    /** A leak cannot be undone, so its warning stands below all others. */
-    private Optional<String> lastWarning = Optional.empty();
+    /** Warns that reports show the hidden checks. That cannot be undone, so this warning comes last. */
+    private Optional<String> leakWarning = Optional.empty();
 
     /** Each lab keeps its own options, since downloads of two labs often share a name and so a results folder. */
     KeptOptions(Path out, Lab lab, Consumer<String> notices) {
         this.out = out;
         this.notices = notices;
         Path top = out.resolve("terms");
-        String first =
-                Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
+        String first = Files.exists(top.resolve(LAB_FILE))
+                ? TextFile.read(top.resolve(LAB_FILE)).strip()
+                : lab.id();
         this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
-        given.put(LAB, line(lab.id()));
+        filesToWrite.put(LAB_FILE, line(lab.id()));
         if (!folder.equals(top)) {
             warn(out + " was first used for the lab " + first + ". Its options do not apply to " + lab
                     + ", and its reports and marks are replaced. Give each lab its own folder with --out");
         }
         this.lastRun = new LastRun(lab, this);
-        text(FITTED).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
+        text(MATCHED_NAMES).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
     }
 
     UnknownNamePolicy unknownNames() {
@@ -112,12 +113,12 @@ final class KeptOptions {
         }
         String stem = option.equals("hidden-seed") ? "seed" : option;
         inherited.remove(stem + ".txt");
-        replaced.add(stem + ".txt");
-        TABLE_ENDINGS.forEach(ending -> replaced.add(stem + ending));
+        filesToDrop.add(stem + ".txt");
+        TABLE_ENDINGS.forEach(ending -> filesToDrop.add(stem + ending));
     }
 
     private Optional<Path> keptFile(String name) {
-        return Optional.of(folder.resolve(name)).filter(file -> !replaced.contains(name) && Files.exists(file));
+        return Optional.of(folder.resolve(name)).filter(file -> !filesToDrop.contains(name) && Files.exists(file));
     }
 
     Path out() {
@@ -136,30 +137,26 @@ final class KeptOptions {
 
     /** Repeats what may have changed the marks by accident, since the summary pushes it off the screen. */
     void repeatWarnings() {
-        Stream.concat(warnings.stream(), lastWarning.stream())
+        Stream.concat(warnings.stream(), leakWarning.stream())
                 .forEach(warning -> tell("before you use these marks: " + warning));
     }
 
-    /**
-     * The table that the option names, or else the kept one.
-     *
-     * @throws UsageError if it cannot be read
-     */
+    /** The table that the option names, or else the kept one. An unreadable table is a {@link UsageError}. */
     Optional<Table> table(String option, Optional<Path> named, TableLayout layout) {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
         Optional<Path> kept =
                 names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
-        if (NAMING.contains(option) && (kept.isPresent() || named.isPresent())) {
+        if (TABLES_WITH_NAMES.contains(option) && (kept.isPresent() || named.isPresent())) {
             lastRun.names().forEach(unknownNames::addFitted);
-            kept.filter(any -> text(FITTED).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
+            kept.filter(any -> text(MATCHED_NAMES).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
         }
         if (named.isEmpty()) {
-            kept.ifPresent(file -> tellOfUse(option, file.toString()));
+            kept.ifPresent(file -> announceReuse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
         }
         Path file = named.get();
         Table table = Table.read(file, layout, notices);
-        if (kept.isPresent() && ADJUSTING.contains(option)) {
+        if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfDroppedRows(kept.get(), table, layout);
         }
         String ending = TABLE_ENDINGS.stream()
@@ -167,11 +164,11 @@ final class KeptOptions {
                 .findFirst()
                 .orElse(".csv");
         try {
-            given.put(option + ending, Files.readAllBytes(file));
+            filesToWrite.put(option + ending, Files.readAllBytes(file));
         } catch (IOException e) {
             throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
         }
-        replaced.addAll(names);
+        filesToDrop.addAll(names);
         return Optional.of(table);
     }
 
@@ -204,14 +201,10 @@ final class KeptOptions {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /**
-     * The value of the option, or else the kept one.
-     *
-     * @throws UsageError if the parser finds no number in the kept one
-     */
+    /** The option's value, or else the kept one. A malformed kept number is a {@link UsageError}. */
     <T> Optional<T> value(String option, Optional<T> named, Function<String, T> parser) {
-        Optional<String> kept = omitted(option, named);
-        kept.ifPresent(text -> tellOfUse(option, text));
+        Optional<String> kept = keepOrRecall(option, named);
+        kept.ifPresent(text -> announceReuse(option, text));
         try {
             return named.or(() -> kept.map(parser));
         } catch (NumberFormatException e) {
@@ -226,7 +219,7 @@ final class KeptOptions {
     }
 
     /** Keeps the option's value if it is given. Otherwise returns the value kept from an earlier run. */
-    Optional<String> omitted(String option, Optional<?> named) {
+    Optional<String> keepOrRecall(String option, Optional<?> named) {
         named.ifPresent(value -> put(option, value));
         return named.isPresent() ? Optional.empty() : text(option);
     }
@@ -239,7 +232,7 @@ final class KeptOptions {
     }
 
     void put(String option, Object value) {
-        given.put(option + ".txt", line(value));
+        filesToWrite.put(option + ".txt", line(value));
     }
 
     private static byte[] line(Object value) {
@@ -250,7 +243,9 @@ final class KeptOptions {
     Seed seed(Options.AnySeed option) {
         Seed seed = option.seed();
         Optional<Seed> named = Optional.of(seed).filter(any -> option.isGiven());
-        if (omitted("seed", named).filter(kept -> kept.startsWith("hidden")).isPresent()) {
+        if (keepOrRecall("seed", named)
+                .filter(kept -> kept.startsWith("hidden"))
+                .isPresent()) {
             warn("an earlier run had --hidden-seed and this one has not, so the marks may differ."
                     + " Give it again, or add --forget hidden-seed");
             return seed;
@@ -262,11 +257,11 @@ final class KeptOptions {
         return folder.resolve(option + ".txt");
     }
 
-    private void tellOfUse(String option, String value) {
+    private void announceReuse(String option, String value) {
         String notice = "using --" + option + " (" + value + ") of an earlier run. To drop it, add --forget " + option;
         if (option.equals("show-hidden")) {
-            lastWarning = Optional.of(notice + ". With it, learners' reports show the hidden checks");
-            lastWarning.ifPresent(this::tell);
+            leakWarning = Optional.of(notice + ". With it, learners' reports show the hidden checks");
+            leakWarning.ifPresent(this::tell);
         } else if (option.equals("hint")) {
             warn(notice);
         } else {
@@ -277,12 +272,12 @@ final class KeptOptions {
     /** Saves the options of this run. Call it when all of them are checked. */
     void save() {
         if (!unknownNames.fitted().isEmpty()) {
-            put(FITTED, String.join("\n", unknownNames.fitted()));
+            put(MATCHED_NAMES, String.join("\n", unknownNames.fitted()));
         }
-        inherited.forEach((name, value) -> given.putIfAbsent(name, line(value)));
-        given.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
-        replaced.stream()
-                .filter(name -> !given.containsKey(name))
+        inherited.forEach((name, value) -> filesToWrite.putIfAbsent(name, line(value)));
+        filesToWrite.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
+        filesToDrop.stream()
+                .filter(name -> !filesToWrite.containsKey(name))
                 .forEach(name -> new OutputFolder(folder).delete(name));
     }
 }

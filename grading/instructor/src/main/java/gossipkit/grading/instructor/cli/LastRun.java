@@ -28,11 +28,11 @@ final class LastRun {
         this.lab = lab;
         this.kept = kept;
         this.marks = MarkRecord.read(kept.out(), kept::tell)
-                .or(this::migrate)
+                .or(this::readEarlierRelease)
                 .filter(last -> last.lab().equals(lab.id()));
     }
 
-    private Optional<MarkRecord> migrate() {
+    private Optional<MarkRecord> readEarlierRelease() {
         try {
             EarlierResults earlier = new EarlierResults(kept.out(), lab);
             if (!earlier.exist()) {
@@ -57,7 +57,7 @@ final class LastRun {
     private void inheritOptions(EarlierResults earlier) {
         kept.inherit(KeptOptions.NOTES, String.join("\n", Adjustments.FORMER_NOTES));
         earlier.seed().filter(seed -> !seed.equals("1")).ifPresent(seed -> kept.inherit("seed", seed));
-        if (ActiveCourse.folder().isEmpty() && earlier.suggestCourse()) {
+        if (ActiveCourse.folder().isEmpty() && earlier.seemToUseCourse()) {
             kept.warn("the last run seems to have had --course, and this one has not: give it again");
         }
     }
@@ -81,7 +81,7 @@ final class LastRun {
         now.write(new OutputFolder(kept.out()));
     }
 
-    /** The list is never cut, because no file has it. */
+    /** Prints all changes, however many, because no file lists them. */
     private void show(List<String> changes, Consumer<String> screen) {
         screen.accept("\nmarks that differ from the last run: " + changes.size() + "\n");
         changes.forEach(line -> screen.accept("  " + line + "\n"));

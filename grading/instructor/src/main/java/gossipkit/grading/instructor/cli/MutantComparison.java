@@ -33,18 +33,18 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         // Uses the lab with all tasks, so that recorded and cached results stay valid when a task is dropped.
         Grader grader = equipment.outcomes(Labs.whole(order.lab().id()));
         MutantRun run = new MutantRun(equipment.subjects(), grader, order.seed().value(), 1);
-        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
+        Map<String, String> reportNameById = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
         List<String> ids = run.catalogue().base().stream().map(CheckInfo::id).toList();
-        List<List<String>> byIds = failures.stream()
+        List<List<String>> failedIds = failures.stream()
                 .map(named -> ids.stream()
-                        .filter(id -> named.contains(names.getOrDefault(id, id)))
+                        .filter(id -> named.contains(reportNameById.getOrDefault(id, id)))
                         .toList())
                 .toList();
         Map<KnownMutant, List<String>> failed = new MutantFailureSearch(
                         mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
-                .find(byIds, order.lab().terms(), progress, beforeGrading);
+                .find(failedIds, order.lab().terms(), progress, beforeGrading);
         failed.replaceAll((mutant, checks) ->
-                checks.stream().map(id -> names.getOrDefault(id, id)).toList());
+                checks.stream().map(id -> reportNameById.getOrDefault(id, id)).toList());
         return KnownMistakes.of(mutants.stream()
                 .filter(failed::containsKey)
                 .map(mutant -> new KnownMistake(mutant.id(), mutant.title(), failed.get(mutant)))

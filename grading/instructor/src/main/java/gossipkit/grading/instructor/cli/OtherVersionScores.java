@@ -42,7 +42,7 @@ record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebo
     private void enter(Submission version, Optional<Score> score) {
         Work work = kind().mutants().isPresent() ? Work.TESTS : Work.CODE;
         score.ifPresentOrElse(
-                known -> gradebook.enter(version.name(), work, known),
+                found -> gradebook.enter(version.name(), work, found),
                 () -> gradebook.withhold(version.name(), "it has no score"));
     }
 }

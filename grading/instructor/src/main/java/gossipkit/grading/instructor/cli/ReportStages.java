@@ -22,18 +22,17 @@ import java.util.Optional;
  * mutants, PIT on the references, the kill matrices, and PIT on the variants. Before each long wait, it shows and
  * writes the results so far.
  *
- * @param page the file to open
  * @param mutated the checks of the labs on which PIT is to run
  */
 record ReportStages(
         Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
 
-    /** The complete reports, which are yet to be shown and written. */
+    /** Returns the complete reports. The caller shows and writes them. */
     List<InstructorReport> run(List<LabAnalysis> labs) {
-        Map<Lab, List<String>> early = new LinkedHashMap<>();
+        Map<Lab, List<String>> earlyLines = new LinkedHashMap<>();
         for (LabAnalysis lab : labs) {
             try (ProgressLine progress = terminal.progress("mutants of " + lab.lab())) {
-                early.put(lab.lab(), new ArrayList<>(folder.describe(lab.score(progress))));
+                earlyLines.put(lab.lab(), new ArrayList<>(folder.describe(lab.score(progress))));
             }
         }
         List<Lab> scored = labs.stream()
@@ -42,21 +41,21 @@ record ReportStages(
                 .toList();
         List<CheckCatalogue> passing =
                 mutated.stream().filter(checks -> scored.contains(checks.lab())).toList();
-        return new ReportStages(terminal, folder, page, pit, passing).afterScores(labs, early);
+        return new ReportStages(terminal, folder, page, pit, passing).runAfterScores(labs, earlyLines);
     }
 
-    private List<InstructorReport> afterScores(List<LabAnalysis> labs, Map<Lab, List<String>> early) {
+    private List<InstructorReport> runAfterScores(List<LabAnalysis> labs, Map<Lab, List<String>> earlyLines) {
         boolean matrixFollows = !labs.stream().allMatch(LabAnalysis::isComplete);
         if (matrixFollows || !mutated.stream().allMatch(pit::hasReference)) {
-            early.forEach(this::show);
-            folder.writeEarly(new EarlyPage(early));
-            announce("It is incomplete until this command ends.");
+            earlyLines.forEach(this::show);
+            folder.writeEarly(new EarlyPage(earlyLines));
+            announcePage("It is incomplete until this command ends.");
         }
-        mutateReferences(early, matrixFollows);
-        return withVariants(labs.stream().map(this::report).toList());
+        mutateReferences(earlyLines, matrixFollows);
+        return mutateVariants(labs.stream().map(this::report).toList());
     }
 
-    private void mutateReferences(Map<Lab, List<String>> early, boolean matrixFollows) {
+    private void mutateReferences(Map<Lab, List<String>> earlyLines, boolean matrixFollows) {
         if (mutated.isEmpty()) {
             return;
         }
@@ -67,11 +66,11 @@ record ReportStages(
             PitFindings found = pit.find(checks).beforeVariants();
             if (matrixFollows || found.variantsPending()) {
                 show(checks.lab(), found.referenceLines());
-                early.get(checks.lab()).addAll(found.referenceLines());
+                earlyLines.get(checks.lab()).addAll(found.referenceLines());
             }
         }
         if (matrixFollows) {
-            folder.writeEarly(new EarlyPage(early));
+            folder.writeEarly(new EarlyPage(earlyLines));
         }
     }
 
@@ -82,12 +81,12 @@ record ReportStages(
         }
     }
 
-    private List<InstructorReport> withVariants(List<InstructorReport> reports) {
+    private List<InstructorReport> mutateVariants(List<InstructorReport> reports) {
         if (reports.stream().noneMatch(report -> report.pit().variantsPending())) {
             return reports;
         }
         folder.writePreliminary(reports);
-        announce("PIT goes on with the variants.");
+        announcePage("PIT goes on with the variants.");
         try (ProgressLine progress = terminal.progress("PIT on variants")) {
             pit.updateVariants(mutated, new PitProgress(progress));
         }
@@ -106,7 +105,7 @@ record ReportStages(
         terminal.out().flush();
     }
 
-    private void announce(String whatFollows) {
+    private void announcePage(String whatFollows) {
         terminal.println("You can open " + page + " now. " + whatFollows + "\n");
         terminal.out().flush();
     }

@@ -82,7 +82,7 @@ final class SuggestOptions {
             List<Submission> all =
                     Submissions.in(unpacked.folderOf(submissions), out).all();
             new SubmittedLabDetector(all, false).confirm(lab.get());
-            // Grades show hidden checks, and a report's folder is often shared.
+            // The grades go to the user's cache, since they show hidden checks and a report's folder is often shared.
             Path grades = UserCache.writable(UserCache.folder().resolve("suggest"))
                     .resolve(new Sha256().add(out.toAbsolutePath().toString()).hex());
             BatchOrder order =
@@ -94,8 +94,8 @@ final class SuggestOptions {
                             order, fullMarks, now -> progress.ended(now.done(), now.total()), notices);
                     LocalGraders pool = BatchWorkerCommand.pool(order.isolation(), unsafe, cores, () -> {})) {
                 batch.run(all, pool);
-                SortedMap<String, CompiledSubject> classes = fullMarks.compile(sandbox);
-                return new ComparedSubmissions(classes, all.size() - classes.size());
+                SortedMap<String, CompiledSubject> withFullMarks = fullMarks.compile(sandbox);
+                return new ComparedSubmissions(withFullMarks, all.size() - withFullMarks.size());
             }
         }
     }

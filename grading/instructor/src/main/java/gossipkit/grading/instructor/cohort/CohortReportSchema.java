@@ -17,7 +17,7 @@ public enum CohortReportSchema {
     FIRST,
     SECOND;
 
-    private static final String CLASS = "class.json";
+    private static final String JSON_FILE = "class.json";
 
     /**
      * The requested schema, or else the schema that the folder already has, which its readers expect.
@@ -31,14 +31,14 @@ public enum CohortReportSchema {
             }
             return values()[asked.get() - 1];
         }
-        if (!hasFirst(out.resolve(CLASS))) {
+        if (!hasFirstSchema(out.resolve(JSON_FILE))) {
             return SECOND;
         }
-        notices.accept(out.resolve(CLASS) + " has schema 1 and keeps it; --schema 2 switches to the current one");
+        notices.accept(out.resolve(JSON_FILE) + " has schema 1 and keeps it; --schema 2 switches to the current one");
         return FIRST;
     }
 
-    private static boolean hasFirst(Path file) {
+    private static boolean hasFirstSchema(Path file) {
         try {
             return Files.isRegularFile(file)
                     && new JsonMapper().readTree(file.toFile()).path("schema").asInt() == 1;
@@ -51,7 +51,7 @@ public enum CohortReportSchema {
     /** The content of each file of the report, by its name. */
     public Map<String, String> files(ClassReport report) {
         Map<String, String> files = ClassTables.of(report, this);
-        files.put(CLASS, ClassJson.of(report, this));
+        files.put(JSON_FILE, ClassJson.of(report, this));
         files.put("class.md", ClassMarkdown.of(report));
         files.put("class.html", ClassPage.of(report));
         return files;

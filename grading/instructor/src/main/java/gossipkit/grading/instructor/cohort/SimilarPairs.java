@@ -23,11 +23,11 @@ record SimilarPairs(List<List<String>> identical, List<Pair> pairs, int pairsLef
     record Pair(String one, String other, int percent) {}
 
     static SimilarPairs of(ClassReport report) {
-        Set<String> alike = report.alike().stream()
+        Set<String> inSimilarGroups = report.alike().stream()
                 .flatMap(group -> group.submissions().stream())
                 .collect(Collectors.toSet());
         Map<String, List<Entry>> byText = report.similarity().compared().stream()
-                .filter(entry -> alike.contains(entry.name()))
+                .filter(entry -> inSimilarGroups.contains(entry.name()))
                 .collect(Collectors.groupingBy(
                         entry -> entry.sources().orElseThrow().hash(), LinkedHashMap::new, Collectors.toList()));
         List<List<String>> identical = byText.values().stream()

@@ -18,13 +18,14 @@ public record SourceSimilarity(List<AlikeSources> groups, List<Entry> compared, 
     /** Fewer prints cover only a few hundred tokens, which may be alike by chance. */
     private static final int PRINTS_MIN = 20;
 
-    /** Common code needs this many holders, since a third of a small cohort may be friends who share code. */
-    private static final int COMMON_HOLDERS_MIN = 5;
+    /** Code is ignored as common only if this many submissions have it: a third of a small cohort may be friends. */
+    private static final int COMMON_SUBMISSIONS_MIN = 5;
 
     static SourceSimilarity of(List<Entry> entries, List<AlikeSources.Known> known) {
         List<Entry> readable =
                 entries.stream().filter(entry -> entry.sources().isPresent()).toList();
-        Set<Long> common = common(readable.stream().map(AlikeSources::prints).toList());
+        Set<Long> common =
+                commonPrints(readable.stream().map(AlikeSources::prints).toList());
         List<Entry> compared = readable.stream()
                 .filter(entry -> AlikeSources.prints(entry).count() >= PRINTS_MIN)
                 .map(entry -> entry.without(common))
@@ -47,17 +48,17 @@ public record SourceSimilarity(List<AlikeSources> groups, List<Entry> compared, 
     }
 
     /** The prints that over a third have. Copies count once, or a solution that many have copied would be ignored. */
-    private static Set<Long> common(List<Prints> cohort) {
+    private static Set<Long> commonPrints(List<Prints> cohort) {
         List<Prints> distinct = new ArrayList<>();
-        Map<Long, Integer> holders = new HashMap<>();
+        Map<Long, Integer> countByPrint = new HashMap<>();
         for (Prints own : cohort) {
             if (distinct.stream().noneMatch(own::isCopyOf)) {
                 distinct.add(own);
-                own.stream().forEach(print -> holders.merge(print, 1, Integer::sum));
+                own.stream().forEach(print -> countByPrint.merge(print, 1, Integer::sum));
             }
         }
-        holders.values().removeIf(count -> count < COMMON_HOLDERS_MIN || count * 3 <= distinct.size());
-        return holders.keySet();
+        countByPrint.values().removeIf(count -> count < COMMON_SUBMISSIONS_MIN || count * 3 <= distinct.size());
+        return countByPrint.keySet();
     }
 
     /** What was left out of the comparison, in words. */

@@ -48,14 +48,14 @@ public final class BenchCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         List<String> arguments = List.of("-q", "test", "-Pbench", "-Dtest=" + benchmark());
-        String newWay = "mvn " + String.join(" ", arguments);
+        String mavenCommand = "mvn " + String.join(" ", arguments);
         if (!Files.isDirectory(kit.root().resolve("grading/src/test"))) {
-            throw new UsageError("bench needs the kit's sources: in a clone of its repository, run " + newWay);
+            throw new UsageError("bench needs the kit's sources: in a clone of its repository, run " + mavenCommand);
         }
-        terminal.notice("bench is deprecated: use " + newWay);
+        terminal.notice("bench is deprecated: use " + mavenCommand);
         int status = run(arguments);
         if (status != 0) {
-            throw new GraderFault(newWay + " ended with exit code " + status);
+            throw new GraderFault(mavenCommand + " ended with exit code " + status);
         }
         return ExitStatus.OK;
     }

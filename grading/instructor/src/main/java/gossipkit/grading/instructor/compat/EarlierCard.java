@@ -45,11 +45,7 @@ public final class EarlierCard {
         return card;
     }
 
-    /**
-     * Updates the expected task of each mutant that has moved to another task since the card was written.
-     *
-     * @return a note on each such mutant
-     */
+    /** Updates the expected task of each mutant that has since moved to another task, and returns a note on each. */
     public List<String> followMoves(List<KnownMutant> all) {
         List<String> moved = Resource.text(EarlierCard.class, MOVED).lines().toList();
         List<String> notes = new ArrayList<>();
@@ -72,12 +68,12 @@ public final class EarlierCard {
             find(FAIL, mutant.argument())
                     .map(expected -> expected.path(ITEM).asText())
                     .filter(item -> Labs.whole(mutant.lab().id()).item(item).isPresent())
-                    .ifPresent(item -> named.add(declared(mutant, item)));
+                    .ifPresent(item -> named.add(withDeclaredTask(mutant, item)));
         }
         return named;
     }
 
-    private static KnownMutant declared(KnownMutant old, String item) {
+    private static KnownMutant withDeclaredTask(KnownMutant old, String item) {
         return new KnownMutant(
                 old.lab(), old.id(), old.title(), old.rule(), old.origin(), item, old.belief(), old.wrong());
     }

@@ -29,10 +29,10 @@ import java.util.function.Consumer;
 /** Reports the grades and jobs that other kit versions left in the grading queue, and can take over those jobs. */
 public final class EarlierQueue {
 
-    private static final String FIRST_TABLE = "gossipkit_grades";
+    private static final String LEGACY_TABLE = "gossipkit_grades";
     private static final String IS_READABLE = "select 1 where has_table_privilege(to_regclass(?), 'select')";
 
-    /** Another version may hash a submission differently, so any grade counts until this version has its first. */
+    /** Finds another version's grade of a submission. Hashes may differ, so any counts while this version has none. */
     private static final String OUTDATED = """
             select 1 from %s earlier where suite_hash <> all (?) and report is not null and not exists (
               select from gossipkit_reports where suite_hash = any (?) and submission_hash = earlier.submission_hash)
@@ -40,7 +40,7 @@ public final class EarlierQueue {
             limit 1
             """;
 
-    /** A job whose worker has been silent for a minute waits too. */
+    /** Lists other versions' jobs that no worker has taken, or whose worker has been silent for a minute. */
     private static final String WAITING = """
             select task_name, task_instance from gossipkit_jobs where task_name not like ?
             and (not picked or last_heartbeat < now() - interval '1 minute') order by execution_time
@@ -67,16 +67,16 @@ public final class EarlierQueue {
     /** Wraps the graders so that they first report any outdated grades of the submissions in the queue. */
     public Graders announcing(Graders graders) {
         return (jobs, answers) -> {
-            queue.retry(notices).run(() -> tellOfGrades(jobs));
+            queue.retry(notices).run(() -> reportOutdatedGrades(jobs));
             graders.grade(jobs, answers);
         };
     }
 
-    private void tellOfGrades(List<Job> jobs) throws SQLException {
+    private void reportOutdatedGrades(List<Job> jobs) throws SQLException {
         String[] hashes = jobs.stream().map(job -> job.key().sources()).toArray(String[]::new);
         String[] suites =
                 Labs.names().stream().map(lab -> Fingerprint.ofSuite(lab, true)).toArray(String[]::new);
-        for (String table : List.of(FIRST_TABLE, "gossipkit_reports")) {
+        for (String table : List.of(LEGACY_TABLE, "gossipkit_reports")) {
             if (!queue.execute(IS_READABLE, table).isEmpty()
                     && !queue.execute(OUTDATED.formatted(table), suites, suites, hashes, suites)
                             .isEmpty()) {
@@ -89,7 +89,7 @@ public final class EarlierQueue {
     /** Gives a notice if the queue has waiting jobs that no worker of this version takes. */
     public void tellOfJobs() {
         queue.retry(notices).run(() -> {
-            int waiting = waiting().size();
+            int waiting = waitingJobs().size();
             if (waiting > 0) {
                 notices.accept(
                         "jobs that wait for another version of the kit or of its checks: " + waiting
@@ -103,7 +103,7 @@ public final class EarlierQueue {
     public void adoptJobs() {
         queue.retry(notices).run(() -> {
             int adopted = 0;
-            for (List<String> job : waiting()) {
+            for (List<String> job : waitingJobs()) {
                 adopted += adopt(job.get(0), job.get(1)) ? 1 : 0;
             }
             notices.accept("jobs adopted from other versions of the kit: " + adopted + ". They are graded with this"
@@ -112,7 +112,7 @@ public final class EarlierQueue {
         });
     }
 
-    private List<List<String>> waiting() throws SQLException {
+    private List<List<String>> waitingJobs() throws SQLException {
         return queue.execute(WAITING, GradeQueue.taskName(suite, Optional.empty(), JavaRelease.DEFAULT) + "%");
     }
 
@@ -120,7 +120,7 @@ public final class EarlierQueue {
         Optional<GradeRequest> request = queue.execute(DATA, task, instance).stream()
                 .findFirst()
                 .map(row -> row.get(0))
-                .flatMap(this::request);
+                .flatMap(this::parseRequest);
         if (request.isEmpty()) {
             notices.accept("the job " + instance + " stays as it is: it is damaged, or of a lab that this kit lacks");
             return false;
@@ -132,7 +132,7 @@ public final class EarlierQueue {
     }
 
     /** Jobs of the first release name no lab, and hold a hidden seed as its number. */
-    private Optional<GradeRequest> request(String data) {
+    private Optional<GradeRequest> parseRequest(String data) {
         JsonNode job;
         JavaRelease java;
         try {

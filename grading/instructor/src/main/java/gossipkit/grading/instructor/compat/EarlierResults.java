@@ -74,7 +74,7 @@ public final class EarlierResults {
     }
 
     /** Whether the reports have a course's name or deadline, or other points or another pass mark than the lab. */
-    public boolean suggestCourse() {
+    public boolean seemToUseCourse() {
         boolean otherPoints = report.path("items").findParents("maxPoints").stream()
                 .anyMatch(task -> lab.item(task.path("id").asText())
                         .filter(item -> item.points() != task.path("maxPoints").asInt())
@@ -90,6 +90,7 @@ public final class EarlierResults {
         Map<Input, String> inputs = new EnumMap<>(Input.class);
         seed().filter(seed -> !seed.equals("hidden")).ifPresent(seed -> inputs.put(Input.SEED, seed));
         Optional.ofNullable(report.path("kit").textValue()).ifPresent(kit -> inputs.put(Input.KIT, kit));
+        // The columns of a row: learner, submission, score, final, passed, remark.
         List<RecordedMark> marks = finalMarks()
                 .filter(row -> !row.get(0).isEmpty())
                 .map(row -> new RecordedMark(

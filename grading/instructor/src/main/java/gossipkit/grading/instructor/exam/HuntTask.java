@@ -19,11 +19,11 @@ public record HuntTask(Lab lab, String instructions, String test) {
     static final String TEST = "HuntTest.java";
 
     public static HuntTask of(KitFolder kit, Lab lab) {
-        String test = Files.exists(kit.huntTest(lab)) ? TextFile.read(kit.huntTest(lab)) : filled("HuntTest.txt", lab);
-        return new HuntTask(lab, filled("HUNT.md", lab), test);
+        String test = Files.exists(kit.huntTest(lab)) ? TextFile.read(kit.huntTest(lab)) : fillIn("HuntTest.txt", lab);
+        return new HuntTask(lab, fillIn("HUNT.md", lab), test);
     }
 
-    private static String filled(String template, Lab lab) {
+    private static String fillIn(String template, Lab lab) {
         return Resource.text(HuntTask.class, template)
                 .replace("@lab@", lab.id())
                 .replace("@class@", lab.exercise().className())

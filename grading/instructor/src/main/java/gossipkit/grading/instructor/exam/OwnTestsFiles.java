@@ -6,11 +6,7 @@ import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 
-/**
- * Writes the report on one learner's own tests as JSON, text, Markdown and HTML.
- *
- * @param finalMark the lines that explain the final mark, shown at the end of the report
- */
+/** Writes the report on one learner's tests in all formats. It ends with the lines that explain the final mark. */
 public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 
     public String account() {

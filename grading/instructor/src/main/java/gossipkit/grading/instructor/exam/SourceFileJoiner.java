@@ -13,14 +13,14 @@ final class SourceFileJoiner {
 
     /** The helpers come first, the lab's class last. */
     static String of(SubjectSources sources) {
-        String main = sources.lab().exercise().file();
+        String mainFile = sources.lab().exercise().file();
         List<String> texts = new ArrayList<>();
         sources.files().forEach((file, text) -> {
-            if (!file.equals(main) && !file.equals("package-info.java")) {
+            if (!file.equals(mainFile) && !file.equals("package-info.java")) {
                 texts.add(text.replaceAll("(?m)^public ", ""));
             }
         });
-        texts.add(sources.files().get(main));
+        texts.add(sources.files().get(mainFile));
         Set<String> imports = new TreeSet<>();
         List<String> body = new ArrayList<>();
         texts.stream()

@@ -26,21 +26,16 @@ import java.util.stream.Collectors;
  * The cohort report of {@code kit batch --tests}: each submission's score, and how many killed each mutant.
  *
  * @param rows sorted by name
- * @param marks the marks and notices from the gradebook
  */
 public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks) {
 
     /** The table of mutants. A batch that grades code writes no file of this name. */
     public static final String FOUND = "found.csv";
 
-    /** With so many tests or rows that fail on the reference, a submission gets a notice. */
+    /** A submission gets a notice if at least this many of its tests or rows fail on the reference. */
     private static final int MANY_FAILING = 3;
 
-    /**
-     * One submission.
-     *
-     * @param folder the name of the folder with its reports
-     */
+    /** One submission, with the name of the folder that has its reports. */
     public record Row(String name, String folder, OwnTestsReport report) {
 
         /** The score, or an empty string if there is none: an empty cell is not a zero. */
@@ -62,7 +57,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                     .count();
         }
 
-        /** Why the instructor should read these tests. */
+        /** Notices on points that the tests may have lost by accident, for the instructor to look into. */
         List<LostPoints> losses() {
             List<LostPoints> losses = new ArrayList<>();
             if (failing() >= MANY_FAILING || report.disputed() > 0) {
@@ -102,14 +97,10 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         }
     }
 
-    /**
-     * One mutant.
-     *
-     * @param finders how many submissions kill it
-     */
+    /** One mutant, and how many submissions kill it ({@code finders}). */
     public record Found(KnownMutant mutant, Points points, int finders) {}
 
-    /** The mutants, those that the fewest found first. None if no submission was graded. */
+    /** The mutants, those that the fewest submissions kill first. None if no submission was graded. */
     public List<Found> mutants() {
         Map<KnownMutant, Found> found = new LinkedHashMap<>();
         rows.stream()

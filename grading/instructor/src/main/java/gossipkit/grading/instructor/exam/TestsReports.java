@@ -34,10 +34,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
 
     private final List<TestsClassReport.Row> rows = new ArrayList<>();
 
-    /**
-     * @param grader grades tests for the batch's lab
-     * @param hideMutants whether learners' reports number the mutants instead of naming them
-     */
+    /** @param hideMutants whether learners' reports number the mutants instead of naming them */
     public TestsReports(BatchOrder order, OwnTestsGrader grader, Gradebook gradebook, boolean hideMutants) {
         this.order = order;
         this.grader = grader;
@@ -75,15 +72,15 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         String name = submission.name();
         OwnTestsReport report = grader.report(name, seed, (TestsGrade) grade);
         // If tests are only a part of the mark, they are graded first, and the code's report has the final mark.
-        boolean isPart = gradebook.scheme().hasTestsPart();
+        boolean isPartOfMark = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
         if (report.verdict().hasScore()) {
             gradebook.enter(name, MarkingScheme.Work.TESTS, Score.of(report.score(), result));
         } else {
-            gradebook.withhold(name, isPart ? "tests: " + result : result);
+            gradebook.withhold(name, isPartOfMark ? "tests: " + result : result);
         }
-        List<String> feedback =
-                new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name).paragraphs());
+        List<String> feedback = new ArrayList<>(
+                isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);
         new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
                 .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 /** Grades learners' own tests in a worker of a batch. It compiles a lab's mutants once, for all its jobs. */
 public final class TestsWorker {
 
-    /** A placeholder, since identical submissions are graded once and get their names afterwards. */
-    private static final String NAME = "this submission";
+    /** Identical submissions are graded once, and get their names afterwards. */
+    private static final String PLACEHOLDER = "this submission";
 
     private final KitFolder kit;
     private final Supplier<IsolatedTests> sandbox;
@@ -52,12 +52,12 @@ public final class TestsWorker {
                         + " than the batch: use the same kit and the same --course everywhere");
             }
             isolated = isolated == null ? sandbox.get() : isolated;
-            SubjectSources tests = new SubjectSources(NAME, lab, request.files());
+            SubjectSources tests = new SubjectSources(PLACEHOLDER, lab, request.files());
             return grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
         } catch (Ungradable why) {
             return TestsGrade.of(why, isolation());
         } catch (GraderFault | UsageError fault) {
-            return TestsGrade.of(new Ungradable(Verdict.GRADER_ERROR, NAME, fault.getMessage()), isolation());
+            return TestsGrade.of(new Ungradable(Verdict.GRADER_ERROR, PLACEHOLDER, fault.getMessage()), isolation());
         }
     }
 

@@ -21,7 +21,7 @@ public final class CourseGuard {
                     lab
                             + ": learners write only tests, so the part \"code\" cannot be graded. In course.yaml, give this lab its own parts, such as {tests: 100}");
         }
-        // A package without the reference awards no points for tests.
+        // A kit without the reference, as in a code-only package, grades no tests and needs no mutants.
         if ((lab.isTestsOnly() || lab.terms().parts().containsKey("tests")) && !kit.isLearners()) {
             requireMutants(kit, lab);
         }

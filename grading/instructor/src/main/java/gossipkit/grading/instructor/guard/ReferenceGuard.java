@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  * graded only if a course imports, writes or extends the lab, or if the lab differs from its {@link FailureRecord}.
  */
 public final class ReferenceGuard {
-    private static final int LOSSES_SHOWN_MAX = 5;
+    private static final int FAILURES_SHOWN_MAX = 5;
 
     private final Equipment equipment;
     private final Terminal terminal;
@@ -60,7 +60,7 @@ public final class ReferenceGuard {
     public void require(boolean insideGrader) {
         List<Loss> losses = losses(insideGrader);
         if (!losses.isEmpty()) {
-            throw new UsageError(finding(losses, "nothing was written") + ". Then run the command again");
+            throw new UsageError(failureMessage(losses, "nothing was written") + ". Then run the command again");
         }
     }
 
@@ -69,13 +69,14 @@ public final class ReferenceGuard {
         try {
             List<Loss> losses = losses(true);
             if (!losses.isEmpty()) {
-                terminal.notice("warning: " + finding(losses, "batch and package will refuse this lab"));
+                terminal.notice("warning: " + failureMessage(losses, "batch and package will refuse this lab"));
             }
         } catch (UsageError | GraderFault e) {
-            skip(e.getMessage());
+            warnAndSkip(e.getMessage());
         }
     }
 
+    /** The checks that the reference fails; none if it need not or cannot be graded. */
     private List<Loss> losses(boolean insideGrader) {
         boolean hasChanged = ActiveCourse.sourceHash(lab.id(), true).isPresent() || differsFromRecord();
         Optional<SubjectSources> reference = hasChanged ? reference() : Optional.empty();
@@ -124,34 +125,36 @@ public final class ReferenceGuard {
         return losses;
     }
 
-    /** Assistants may have a course without the reference, and a queue's workers may have a newer JDK. */
+    /**
+     * Empty if the reference cannot run here: assistants may lack it, and only the queue's workers may have its JDK.
+     */
     private Optional<SubjectSources> reference() {
         Path folder = equipment.kit().solution(lab);
         if (!lab.java().isAvailable()) {
-            return skip("that needs JDK " + lab.java().number() + " or newer");
+            return warnAndSkip("that needs JDK " + lab.java().number() + " or newer");
         }
         if (!Files.isDirectory(folder)) {
-            return skip("there is no folder " + folder);
+            return warnAndSkip("there is no folder " + folder);
         }
         try {
             return Optional.of(equipment.subjects().reference(lab).sources());
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            return skip(why.reason());
+            return warnAndSkip(why.reason());
         }
     }
 
-    private Optional<SubjectSources> skip(String reason) {
+    private Optional<SubjectSources> warnAndSkip(String reason) {
         terminal.notice("warning: the checks of " + lab + " were not tried on its reference: " + reason);
         return Optional.empty();
     }
 
-    private String finding(List<Loss> losses, String consequence) {
+    private String failureMessage(List<Loss> losses, String consequence) {
         String shown = losses.stream()
-                .limit(LOSSES_SHOWN_MAX)
+                .limit(FAILURES_SHOWN_MAX)
                 .map(loss -> "  " + loss.text().replace("\n", "\n    ") + "\n")
                 .collect(Collectors.joining());
-        int more = losses.size() - LOSSES_SHOWN_MAX;
+        int more = losses.size() - FAILURES_SHOWN_MAX;
         return "the reference of " + lab + " fails as a submission, with "
                 + (ActiveCourse.folder().isPresent() ? "this course and " : "")
                 + (seed.hidden() ? "the hidden seed" : "seed " + seed) + ", so " + consequence + ":\n"

@@ -19,7 +19,7 @@ final class CardDefaults {
                 .put("schema", 1)
                 .put("kit_version", "")
                 .put("exercise_slug", lab.id());
-        describe(deploy.withObject("metadata"), lab);
+        addMetadata(deploy.withObject("metadata"), lab);
         deploy.put("command", KitCommand.IN_FILES.line("grade", "SUBJECT", "--json"));
         ObjectNode files = deploy.withObject("files")
                 .put(Card.path(kit, kit.instructions(lab).resolve("README.md")), "the instructions")
@@ -38,7 +38,7 @@ final class CardDefaults {
         return card;
     }
 
-    private static void describe(ObjectNode metadata, Lab lab) {
+    private static void addMetadata(ObjectNode metadata, Lab lab) {
         Lab.Hours hours = lab.hours();
         metadata.put("exercise_id", lab.id())
                 .put("exercise_name", lab.id())

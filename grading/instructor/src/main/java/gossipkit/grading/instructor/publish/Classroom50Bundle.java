@@ -24,7 +24,7 @@ record Classroom50Bundle(RuntimeZip zip, int bytesMax) {
     static final int BYTES_MAX = 10 * 1024 * 1024;
 
     /** Room for the two files beside the zip, and for the headers of tar and gzip. */
-    private static final int OTHER_BYTES = 16 * 1024;
+    private static final int OVERHEAD_BYTES = 16 * 1024;
 
     private static final int XZ_PRESET = 4;
 
@@ -35,11 +35,11 @@ record Classroom50Bundle(RuntimeZip zip, int bytesMax) {
      */
     void write(Path file, SortedMap<String, byte[]> jars, Lab lab) throws IOException {
         zip.write(file, jars, lab, Map.of());
-        if (Files.size(file) + OTHER_BYTES > bytesMax) {
+        if (Files.size(file) + OVERHEAD_BYTES > bytesMax) {
             Files.delete(file);
             zip.write(file, Map.of("jars.zip.xz", xz(JarBytes.of(jars))), lab, Map.of());
         }
-        long bytes = Files.size(file) + OTHER_BYTES;
+        long bytes = Files.size(file) + OVERHEAD_BYTES;
         if (bytes > bytesMax) {
             throw new UsageError(
                     "no package written: the lab " + lab + " needs " + bytes + " bytes, and Classroom 50 takes at most "

@@ -26,10 +26,10 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
 
         private void add(String code, int firstLine) {
             int line = firstLine;
-            int counted = 0;
+            int countedUpTo = 0;
             for (JavaLexer.Token token : JavaLexer.scan(code)) {
-                line += StringUtils.countMatches(code.substring(counted, token.start()), '\n');
-                counted = token.start();
+                line += StringUtils.countMatches(code.substring(countedUpTo, token.start()), '\n');
+                countedUpTo = token.start();
                 // Braces and "final" are a matter of style, so they are ignored.
                 if (!List.of("{", "}", "final").contains(token.text())) {
                     tokens.add(token.text());
@@ -54,13 +54,13 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
                 text.replaceAll("</?(?:span|code|pre|br|p|div|w:\\w+)\\b[^<>\n]*>|(?<=\\w)'(?=\\w)", ""),
                 new String[] {"&lt;", "&gt;", "&amp;", "&quot;", "&#39;", "&nbsp;"},
                 new String[] {"<", ">", "&", "\"", "'", " "});
-        return List.of(read(text), byLine(page, "[*>+#]"), byLine(page, "//+|/?\\*+"));
+        return List.of(read(text), readByLine(page, "[*>+#]"), readByLine(page, "//+|/?\\*+"));
     }
 
-    /** Prose may seem to open a comment or a string, which must not swallow the following lines. */
-    private static Reading byLine(String text, String margin) {
+    /** Reads each line alone, since prose may seem to open a comment or a string that swallows the next lines. */
+    private static Reading readByLine(String text, String linePrefix) {
         Reading reading = read("");
-        String[] lines = text.replaceAll("(?m)^\\h*(?:" + margin + ")", "").split("\n");
+        String[] lines = text.replaceAll("(?m)^\\h*(?:" + linePrefix + ")", "").split("\n");
         for (int i = 0; i < lines.length; i++) {
             reading.add(lines[i], i + 1);
         }
@@ -73,7 +73,7 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
             for (int start = 0;
                     start + Math.max(1, tokens.size()) <= reading.tokens().size();
                     start++) {
-                if (standsAt(start, reading.tokens())) {
+                if (matchesAt(start, reading.tokens())) {
                     return Optional.of(reading.lines().get(start));
                 }
             }
@@ -81,7 +81,7 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
         return Optional.empty();
     }
 
-    private boolean standsAt(int start, List<String> text) {
+    private boolean matchesAt(int start, List<String> text) {
         Map<String, String> renamed = new HashMap<>();
         for (int i = 0; i < tokens.size(); i++) {
             String own = tokens.get(i);

@@ -15,19 +15,19 @@ record ConvertedForm(Lab lab) implements HandoutForm {
 
     @Override
     public void addToModules(Path root, HandoutFiles files) throws IOException {
-        HandoutFiles own = new HandoutFiles(new TreeMap<>(), new TreeMap<>());
-        HandoutForm.super.addToModules(root, own);
-        own.ofKit().keySet().removeIf(Contents::isHidden);
-        search(root).requireNoneIn(own.ofKit());
-        files.ofKit().putAll(own.ofKit());
+        HandoutFiles ofLab = new HandoutFiles(new TreeMap<>(), new TreeMap<>());
+        HandoutForm.super.addToModules(root, ofLab);
+        ofLab.ofKit().keySet().removeIf(Contents::isHidden);
+        leakSearch(root).requireNoneIn(ofLab.ofKit());
+        files.ofKit().putAll(ofLab.ofKit());
     }
 
     @Override
     public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
-        return withHidden ? lab.project().entries() : new PublicProject(lab).entries(search(kit.rootOf(lab)));
+        return withHidden ? lab.project().entries() : new PublicProject(lab).entries(leakSearch(kit.rootOf(lab)));
     }
 
-    private LeakSearch search(Path root) throws IOException {
+    private LeakSearch leakSearch(Path root) throws IOException {
         List<ImportedLabFile> files = new ArrayList<>();
         files.addAll(ImportedLabFile.in(
                 root.resolve("solution/src/main"), ImportedLabFile.Place.OTHER, FileRole.LEARNER, false));

@@ -51,12 +51,12 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
     }
 
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {
-        Predicate<String> wanted = entry -> labs.stream().anyMatch(lab -> isOf(lab, module, entry));
+        Predicate<String> wanted = entry -> labs.stream().anyMatch(lab -> belongsTo(lab, module, entry));
         return jar.isPresent() ? CodeSources.contents(jar.get(), wanted) : new TreeMap<>();
     }
 
-    /** Whether the jar entry belongs to the lab. A course's own lab may use any package, so its sources decide. */
-    private boolean isOf(Lab lab, String module, String entry) {
+    /** A course's own lab may use any package, so it owns each entry for which it has a source file. */
+    private boolean belongsTo(Lab lab, String module, String entry) {
         Path main = kit.rootOf(lab).resolve(module + "/src/main");
         return entry.matches("gossipkit/(tests/)?" + lab + "/.*")
                 || ActiveCourse.owns(lab.id())

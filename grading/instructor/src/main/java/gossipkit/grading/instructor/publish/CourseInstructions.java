@@ -24,7 +24,7 @@ final class CourseInstructions {
     private static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
 
     /** Sentences that state sums of points, which are wrong once the course changes the points. */
-    private static final Pattern SUM =
+    private static final Pattern POINTS_SUM =
             Pattern.compile("(Tasks\\s+\\d+\\s+to\\s+\\d+\\s+are|Each\\s+task\\s+is)\\s+worth\\s+\\d+\\s+points\\.\\s");
 
     private static final Pattern ANY_MISTAKE =
@@ -43,15 +43,12 @@ final class CourseInstructions {
     private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
 
     private final Lab lab;
-    private final Lab card;
+    private final Lab defaults;
 
-    /**
-     * @param lab the lab with the course's settings
-     * @param card the same lab as its lab.yaml and its original pages describe it
-     */
-    CourseInstructions(Lab lab, Lab card) {
+    /** {@code lab} has the course's settings, and {@code defaults} is the same lab as its lab.yaml describes it. */
+    CourseInstructions(Lab lab, Lab defaults) {
         this.lab = lab;
-        this.card = card;
+        this.defaults = defaults;
     }
 
     /** Returns the page with that file name, adapted to the course; unchanged if the course changes nothing. */
@@ -59,20 +56,20 @@ final class CourseInstructions {
         if (lab.terms().equals(CourseTerms.NONE)
                 && lab.java() == JavaRelease.DEFAULT
                 && !changesMarking()
-                && lab.classicMistakes().equals(card.classicMistakes())) {
+                && lab.classicMistakes().equals(defaults.classicMistakes())) {
             return original;
         }
         Words words = name.endsWith(".fr.md") ? Words.FRENCH : Words.ENGLISH;
         String text = original.replace("\r\n", "\n");
-        for (Item item : card.items()) {
+        for (Item item : defaults.items()) {
             text = withPoints(text, item, words);
         }
-        text = PASSING.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passing(found, words)));
+        text = PASSING.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passSentence(found, words)));
         text = text.replaceAll(
                 "(?<=Use Java |Utilisez Java )17", Integer.toString(lab.java().number()));
         text = GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
-        if (!lab.items().equals(card.items())) {
-            text = SUM.matcher(text).replaceAll("");
+        if (!lab.items().equals(defaults.items())) {
+            text = POINTS_SUM.matcher(text).replaceAll("");
         }
         if (!lab.terms().rules()) {
             text = withRulesAsAdvice(text, words);
@@ -83,8 +80,8 @@ final class CourseInstructions {
         if (dropsGuarantees()) {
             text = addBelow(GUARANTEES, GUARANTEE_DECIDES.matcher(text).replaceAll(""), words.noGuarantees());
         }
-        if (!lab.classicMistakes().equals(card.classicMistakes())) {
-            text = addBelow(MISTAKES, withoutWaivedMistakes(text, words), waived(words));
+        if (!lab.classicMistakes().equals(defaults.classicMistakes())) {
+            text = addBelow(MISTAKES, withoutWaivedMistakes(text, words), noteOnWaived(words));
         }
         if (lab.terms().hints().isPresent()) {
             text = HINT_OFFER.matcher(text).replaceAll("");
@@ -124,7 +121,7 @@ final class CourseInstructions {
     }
 
     private boolean changesMarking() {
-        return lab.passMark() != card.passMark() || !lab.items().equals(card.items());
+        return lab.passMark() != defaults.passMark() || !lab.items().equals(defaults.items());
     }
 
     private boolean dropsGuarantees() {
@@ -145,16 +142,17 @@ final class CourseInstructions {
     }
 
     private String noteOnDropped(Item item, Words words) {
-        if (!lab.guarantees().isEmpty() && Prerequisites.of(card).ofGuarantees().contains(item)) {
+        if (!lab.guarantees().isEmpty()
+                && Prerequisites.of(defaults).ofGuarantees().contains(item)) {
             return words.neededToPass();
         }
-        boolean last = lab.items().stream().noneMatch(set -> set.bonus() == item.bonus() && set.compareTo(item) > 0);
+        boolean last = lab.items().stream().noneMatch(task -> task.bonus() == item.bonus() && task.compareTo(item) > 0);
         return last ? words.skip() : words.needed();
     }
 
-    private String passing(MatchResult sentence, Words words) {
+    private String passSentence(MatchResult sentence, Words words) {
         String start = sentence.group(1) + lab.passMark();
-        if (!dropsGuarantees() && lab.classicMistakes().equals(card.classicMistakes())) {
+        if (!dropsGuarantees() && lab.classicMistakes().equals(defaults.classicMistakes())) {
             return start + sentence.group(2);
         }
         List<String> parts = new ArrayList<>(List.of(start + " points"));
@@ -176,13 +174,13 @@ final class CourseInstructions {
         if (lab.java() != JavaRelease.DEFAULT) {
             lines.add("Java " + lab.java().number());
         }
-        if (lab.passMark() != card.passMark()) {
+        if (lab.passMark() != defaults.passMark()) {
             lines.add(words.passMark().formatted(lab.passMark()));
         }
         if (!lab.terms().rules()) {
             lines.add(words.essentialsOnly());
         }
-        String dropped = card.items().stream()
+        String dropped = defaults.items().stream()
                 .filter(item -> lab.terms().drops(item.id()))
                 .map(item -> item.task() + " (`" + item.id() + "`)")
                 .collect(Collectors.joining(", "));
@@ -190,8 +188,8 @@ final class CourseInstructions {
             lines.add(words.dropped().formatted(dropped));
         }
         lab.terms().droppedChecks().forEach(id -> lines.add(words.droppedCheck().formatted(id)));
-        if (!lab.classicMistakes().equals(card.classicMistakes())) {
-            lines.add(waived(words));
+        if (!lab.classicMistakes().equals(defaults.classicMistakes())) {
+            lines.add(noteOnWaived(words));
         }
         if (dropsGuarantees()) {
             lines.add(words.noGuarantees());
@@ -200,8 +198,8 @@ final class CourseInstructions {
         return lines.stream().map(line -> "- " + line).collect(Collectors.joining("\n> "));
     }
 
-    private String waived(Words words) {
-        List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
+    private String noteOnWaived(Words words) {
+        List<ClassicMistake> waived = new ArrayList<>(defaults.classicMistakes());
         waived.removeAll(lab.classicMistakes());
         return words.waived().formatted(letters(waived));
     }
@@ -215,6 +213,7 @@ final class CourseInstructions {
         return heading.matcher(page).replaceFirst(found -> Matcher.quoteReplacement(found.group() + "\n\n> " + note));
     }
 
+    /** The sentences to insert, in one language. The constants below list them in the order of the components. */
     private record Words(
             String course,
             String deadline,

@@ -13,12 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Runs git for handouts. It ignores the user's settings and fixes author and date, so commits are reproducible.
- *
- * @param folder the working directory
- * @param variables additional environment variables
- */
+/** Runs git for handouts. It ignores the user's settings and fixes author and date, so commits are reproducible. */
 record Git(Path folder, Map<String, String> variables) {
 
     private static final String NAME = "Gossip Kit";
@@ -49,11 +44,7 @@ record Git(Path folder, Map<String, String> variables) {
                 .toList();
     }
 
-    /**
-     * Runs a command, and returns its trimmed output.
-     *
-     * @throws GraderFault if it fails
-     */
+    /** Returns the command's trimmed output, or throws a {@link GraderFault} if it fails. */
     String run(String... arguments) {
         Result result = attempt(arguments);
         if (!result.succeeded()) {

@@ -14,11 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The labs that an autograder package or a CI workflow grades, and the Java release that they need.
- *
- * @param only the one lab to which a workflow is limited
- */
+/** The labs that a package or CI workflow grades, and their Java release. {@code only} limits it to one lab. */
 public record GradedLabs(List<String> names, int java, Optional<String> only) {
 
     private static final long MINUTES_OF_UNKNOWN_LAB = 30;
@@ -44,18 +40,18 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
             return Optional.empty();
         }
         Map<String, ProjectPlace> projects = ProjectPlace.in(folder);
-        Stream<String> inModules = CourseFolder.labsIn(folder.resolve("exercise")).stream()
+        Stream<String> labsInModules = CourseFolder.labsIn(folder.resolve("exercise")).stream()
                 .filter(name ->
                         !name.equals("docs") && Files.exists(folder.resolve("exercise/" + name + "/README.md")));
-        IntStream ofPoms = Stream.of("pom.xml", HandoutModules.POM_BESIDE_PROJECT)
+        IntStream releasesInPoms = Stream.of("pom.xml", HandoutModules.POM_BESIDE_PROJECT)
                 .map(folder::resolve)
                 .filter(Files::exists)
                 .flatMap(pom -> ProjectPom.values(TextFile.read(pom), ".*compiler\\.release").stream())
                 .filter(release -> release.matches("\\d\\d"))
                 .mapToInt(Integer::parseInt);
         return Optional.of(new GradedLabs(
-                Stream.concat(inModules, projects.keySet().stream()).toList(),
-                IntStream.concat(ofPoms, projects.values().stream().mapToInt(ProjectPlace::java))
+                Stream.concat(labsInModules, projects.keySet().stream()).toList(),
+                IntStream.concat(releasesInPoms, projects.values().stream().mapToInt(ProjectPlace::java))
                         .reduce(JavaRelease.DEFAULT.number(), Math::max),
                 Optional.empty()));
     }

@@ -44,7 +44,7 @@ final class GraderLibraries {
         Function<Lab, List<TestLibrary>> needed =
                 runsOwnTests || use == BuiltGrader.Use.PROJECTS ? TestLibrary::offeredIn : TestLibrary::of;
         for (Lab lab : labs) {
-            add(needed.apply(lab));
+            addOptionalLibraries(needed.apply(lab));
         }
         // Checks that come without a list of their libraries may use any.
         boolean usesAssertj =
@@ -58,7 +58,7 @@ final class GraderLibraries {
     }
 
     /** Adds JUnit 4, Hamcrest or Truth only for a lab that uses it, since platforms limit a package's size. */
-    private void add(List<TestLibrary> ofLab) throws IOException {
+    private void addOptionalLibraries(List<TestLibrary> ofLab) throws IOException {
         for (Path jar : TestLibrary.jars(ofLab.stream()
                 .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
                 .toList())) {
@@ -85,11 +85,11 @@ final class GraderLibraries {
     private static boolean needsTestLibraries(Lab lab, boolean withHiddenChecks) {
         return ActiveCourse.sourceHash(lab.id(), false).isPresent()
                 || withHiddenChecks && !CheckCatalogue.hiddenClasses(lab).isEmpty()
-                || checksName(lab, "org/junit/jupiter/|org/assertj/core/api/[\\w/]*(Soft|Assum)");
+                || checksReferTo(lab, "org/junit/jupiter/|org/assertj/core/api/[\\w/]*(Soft|Assum)");
     }
 
-    private static boolean checksName(Lab lab, String classes) {
-        return CheckCatalogue.shownClasses(lab).stream().anyMatch(type -> ClassFiles.refersTo(type, classes));
+    private static boolean checksReferTo(Lab lab, String classRegex) {
+        return CheckCatalogue.shownClasses(lab).stream().anyMatch(type -> ClassFiles.refersTo(type, classRegex));
     }
 
     static byte[] repacked(byte[] jar, int level) throws IOException {

@@ -106,7 +106,7 @@ public final class Handout {
         List<Lab> others =
                 Labs.all().stream().filter(lab -> !labs.contains(lab)).toList();
         String edited = SourceHashes.editedIn(kit.root()).stream()
-                .filter(path -> SourceJars.belongs(path.replaceFirst("\\w+/src/main/java/", ""), others))
+                .filter(path -> SourceJars.isHandedOut(path.replaceFirst("\\w+/src/main/java/", ""), others))
                 .map(path -> "  " + path + "\n")
                 .collect(Collectors.joining());
         return edited.isEmpty() ? Optional.empty() : Optional.of(EDITED.formatted(kit.root(), edited));

@@ -41,7 +41,7 @@ public interface HandoutForm {
 
     Lab lab();
 
-    /** Why a starter with that grade gives too much away; empty if it does not. */
+    /** Why the starter, judged by its grade, gives too much away; empty if it does not. */
     default Optional<String> problemOfStarter(GradeReport report) {
         boolean earnsNothing =
                 report.verdict() == Verdict.GRADED && report.score().equals(Points.ZERO);
@@ -95,7 +95,7 @@ public interface HandoutForm {
     /** Removes the paths that are not searched for the kit's secrets. */
     default void exemptFromSearch(Set<String> paths) {}
 
-    /** Whether an update leaves that file of an earlier handout, although a new handout lacks it. */
+    /** Whether an update must keep this file of an earlier handout, although a new handout lacks it. */
     default boolean keeps(String path) {
         return false;
     }

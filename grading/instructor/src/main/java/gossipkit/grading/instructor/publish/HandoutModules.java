@@ -28,7 +28,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         files.replace("pom.xml", "${project.version}", version);
         files.replace("pom.xml", "<module>grading/parent</module>", "<module>grading</module>");
         if (files.ofTeachers().containsKey("pom.xml")) {
-            makeRoomForProject();
+            renameKitPom();
         }
     }
 
@@ -43,8 +43,8 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         }
     }
 
-    /** If a project is the root of the handout, the kit's pom gets another name. */
-    private void makeRoomForProject() {
+    /** Frees the handout's root for an imported project that has its own pom.xml. */
+    private void renameKitPom() {
         files.ofKit().put(POM_BESIDE_PROJECT, files.ofKit().remove("pom.xml"));
         String parent = "  <relativePath>../" + POM_BESIDE_PROJECT + "</relativePath>\n  </parent>";
         files.replace("exercise/pom.xml", "</parent>", parent);

@@ -85,7 +85,7 @@ final class HandoutProjects {
             project.files().forEach((path, content) -> files.put(project.place().folder() + path, content));
             lab.project().entries().forEach((path, content) -> {
                 if (PublicProject.isLibrary(path)) {
-                    files.put(Contents.JARS + Project.besideJars(path), content);
+                    files.put(Contents.JARS + Project.pathInHandout(path), content);
                 }
             });
         });
@@ -132,16 +132,15 @@ final class HandoutProjects {
                         .replace("%2F", "/") + ")";
     }
 
-    /** The text of {@link KitFolder#GRADING_PAGE}. */
     static String gradingPage(List<Lab> labs) {
         Optional<Lab> withCode = labs.stream().filter(lab -> !lab.isTestsOnly()).findFirst();
         return Resource.text(
                         HandoutProjects.class, withCode.isPresent() ? "project/README.md" : "project/tests-only.md")
                 .replace("{lab}", withCode.orElse(labs.get(0)).id())
-                .replace("{labs}", labs.stream().map(HandoutProjects::points).collect(Collectors.joining("\n")));
+                .replace("{labs}", labs.stream().map(HandoutProjects::sectionOf).collect(Collectors.joining("\n")));
     }
 
-    private static String points(Lab lab) {
+    private static String sectionOf(Lab lab) {
         CheckCatalogue checks = CheckCatalogue.of(lab);
         StringBuilder text = new StringBuilder("## " + MarkdownText.escape(lab.title()) + " (`" + lab + "`)\n\n");
         text.append(new CourseInstructions(lab, Labs.whole(lab.id())).terms());

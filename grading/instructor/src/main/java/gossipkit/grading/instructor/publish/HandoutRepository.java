@@ -24,8 +24,8 @@ public final class HandoutRepository {
     static final Pattern CHECKSUM = Pattern.compile("(?m)^([a-z]+)=(.*)");
 
     private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
-    /** Learners edit these too, once they have them. */
-    private static final Pattern EDITED = Pattern.compile(
+    /** Files other than the starter that learners edit, once they have them. */
+    private static final Pattern LEARNER_FILES = Pattern.compile(
             "\\.gitignore|\\.(run|vscode)/.*|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
     /** Files that an update may delete. Others may be the instructor's, if the history was squashed. */
     private static final Pattern REMOVABLE = Pattern.compile("(exercise|tests)/.*|LICENSE");
@@ -75,7 +75,6 @@ public final class HandoutRepository {
         return labs;
     }
 
-    /** The location of each imported project in the handout, by lab. */
     Map<String, ProjectPlace> places() {
         return places;
     }
@@ -88,21 +87,22 @@ public final class HandoutRepository {
         return base;
     }
 
+    /** Whether an update may delete the file: the grader, a given file, or an unneeded file of the kit's modules. */
     boolean isRemovable(String path) {
-        boolean hasModules = places.size() < labs.size()
+        boolean mayBeInKitModule = places.size() < labs.size()
                 && places.values().stream()
                         .noneMatch(place -> !place.sources().isEmpty() && path.startsWith(place.sources()));
         boolean isNeeded = labs.stream().map(HandoutForm::of).anyMatch(form -> form.keeps(path));
         return path.startsWith("grading/")
                 || isGiven(path)
-                || hasModules && !isNeeded && REMOVABLE.matcher(path).matches();
+                || mayBeInKitModule && !isNeeded && REMOVABLE.matcher(path).matches();
     }
 
     private boolean isGiven(String path) {
         return places.values().stream().anyMatch(place -> place.given().contains(path));
     }
 
-    /** Compares only file names, so that learners do not get a class twice after the instructor has moved it. */
+    /** Whether a starter file has the same file name. Learners must not get a class twice after it was moved. */
     boolean hasStarterLike(String path) {
         return baseFiles.stream()
                 .anyMatch(old -> !isGiven(old)
@@ -110,11 +110,11 @@ public final class HandoutRepository {
     }
 
     /** Whether an update must leave the path alone. A new file beside a starter could clash with a learner's. */
-    boolean isLearners(String path) {
+    boolean isLearnerOwned(String path) {
         Matcher starter = STARTER.matcher(path);
         return starter.matches()
                 ? labs.stream().anyMatch(lab -> lab.id().equals(starter.group(1)))
-                : EDITED.matcher(path).matches() && baseFiles.contains(path) && !isGiven(path);
+                : LEARNER_FILES.matcher(path).matches() && baseFiles.contains(path) && !isGiven(path);
     }
 
     private void requireRepository() {
@@ -130,7 +130,7 @@ public final class HandoutRepository {
         }
     }
 
-    /** A repository that was made from a template has the handout in a first commit by somebody else. */
+    /** The kit's last commit, or else the root commit, which has the handout in a repository made from a template. */
     private String findBase() {
         String ofKit = git.run(
                 "rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");

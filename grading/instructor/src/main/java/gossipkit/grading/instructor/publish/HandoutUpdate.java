@@ -28,8 +28,6 @@ public final class HandoutUpdate {
     private final Git git;
 
     /**
-     * What an update did.
-     *
      * @param commit the new head of the branch; empty if the handout was up to date
      * @param changed how many files were added, changed or removed
      * @param kept the learners' files of which this kit has another version
@@ -60,10 +58,10 @@ public final class HandoutUpdate {
             SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
             ofKit.keySet()
                     .removeIf(path ->
-                            earlier.isLearners(path) || starters.contains(path) && earlier.hasStarterLike(path));
+                            earlier.isLearnerOwned(path) || starters.contains(path) && earlier.hasStarterLike(path));
             replaceKitFiles(tree, ofKit);
             ofKit.keySet().forEach(files::remove);
-            List<String> kept = differing(tree, files);
+            List<String> kept = differingPaths(tree, files);
             staging.addAll(Handout.executables(ofKit));
             String treeId = staging.run("write-tree");
             int changed = git.paths("diff-tree", "-r", "--name-only", "-z", earlier.base(), treeId)
@@ -79,7 +77,7 @@ public final class HandoutUpdate {
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
         keepStarterChecksums(new StarterChanges(new KitFolder(tree)), files);
         for (String path : git.filesOf(earlier.base())) {
-            if (!earlier.isLearners(path) && earlier.isRemovable(path)) {
+            if (!earlier.isLearnerOwned(path) && earlier.isRemovable(path)) {
                 Files.delete(tree.resolve(path));
             }
         }
@@ -87,7 +85,7 @@ public final class HandoutUpdate {
     }
 
     /** The learners' files that were left as they are, although the kit has another version. */
-    private static List<String> differing(Path tree, SortedMap<String, byte[]> files) throws IOException {
+    private static List<String> differingPaths(Path tree, SortedMap<String, byte[]> files) throws IOException {
         SortedMap<String, byte[]> differing = new TreeMap<>(files);
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path old = tree.resolve(file.getKey());

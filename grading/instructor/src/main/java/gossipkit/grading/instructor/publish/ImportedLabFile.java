@@ -62,7 +62,8 @@ record ImportedLabFile(
     }
 
     /** The files of a folder. Hidden checks among them are private. */
-    static List<ImportedLabFile> in(Path folder, Place place, FileRole usual, boolean isPublished) throws IOException {
+    static List<ImportedLabFile> in(Path folder, Place place, FileRole defaultRole, boolean isPublished)
+            throws IOException {
         List<ImportedLabFile> files = new ArrayList<>();
         Set<Path> found = new TreeSet<>(CourseFolder.files(folder));
         if (isPublished) {
@@ -70,7 +71,7 @@ record ImportedLabFile(
         }
         for (Path file : found) {
             String path = PathOrder.nameIn(folder, file);
-            FileRole role = Contents.isHidden(path) ? FileRole.PRIVATE : usual;
+            FileRole role = Contents.isHidden(path) ? FileRole.PRIVATE : defaultRole;
             String text = textOf(Files.readAllBytes(file));
             String visible = role == FileRole.GIVEN || role == FileRole.TESTS ? text : "";
             files.add(new ImportedLabFile(file, path, place, role, text, visible, isPublished));

@@ -52,6 +52,7 @@ record JavaDeclaration(Tree tree, String owner, int start, String text, String b
         }
     }
 
+    /** Finds each class and method of the unit. The body of a class starts at its first member. */
     private static List<JavaDeclaration> in(String text, CompilationUnitTree unit, SourcePositions positions) {
         List<JavaDeclaration> found = new ArrayList<>();
         for (Tree top : unit.getTypeDecls()) {
@@ -61,12 +62,12 @@ record JavaDeclaration(Tree tree, String owner, int start, String text, String b
                     body = type.getMembers().get(0);
                 }
                 int start = (int) positions.getStartPosition(unit, tree);
-                int inside = body == null ? -1 : (int) positions.getStartPosition(unit, body);
+                int bodyStart = body == null ? -1 : (int) positions.getStartPosition(unit, body);
                 int end = (int) positions.getEndPosition(unit, tree);
                 // In a broken source, a class may have no end.
-                end = end <= inside ? text.length() : end;
-                if (0 <= start && start <= inside && inside < end) {
-                    String code = text.substring(inside, end - 1).replaceFirst("^\\{", "");
+                end = end <= bodyStart ? text.length() : end;
+                if (0 <= start && start <= bodyStart && bodyStart < end) {
+                    String code = text.substring(bodyStart, end - 1).replaceFirst("^\\{", "");
                     found.add(new JavaDeclaration(tree, nameOf(top), start, text.substring(start, end), code));
                 }
             }

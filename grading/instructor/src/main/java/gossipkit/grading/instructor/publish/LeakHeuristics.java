@@ -53,6 +53,7 @@ final class LeakHeuristics {
         return isKey ? Optional.of(new Leak(0, "its name suggests answers or notes for staff")) : Optional.empty();
     }
 
+    /** The first marked solution in the file, or else the first class that looks private. */
     Optional<Leak> in(String path, String text, boolean isOfStarter) {
         for (SolutionMarkers.Region region : SolutionMarkers.in(path, text)) {
             String marked = text.substring(region.start(), region.end());
@@ -65,7 +66,7 @@ final class LeakHeuristics {
         boolean hasSeveral = parts.stream().filter(JavaDeclaration::isTopLevel).count() > 1;
         return parts.stream()
                 .filter(type -> type.isTopLevel() && !isOfReference(type.name()))
-                .flatMap(type -> signOf(type, hasSeveral).map(what -> Leak.at(text, type.start(), what)).stream())
+                .flatMap(type -> suspicion(type, hasSeveral).map(what -> Leak.at(text, type.start(), what)).stream())
                 .findFirst();
     }
 
@@ -93,20 +94,20 @@ final class LeakHeuristics {
         return reference.stream().anyMatch(part -> part.owner().equals(type));
     }
 
-    /** Release 1.4.0 could not hide a class that shares its file with a visible one. */
-    private Optional<String> signOf(JavaDeclaration type, boolean sharesFile) {
+    /** Why the class looks private. Release 1.4.0 could not hide a class that shares its file with a visible one. */
+    private Optional<String> suspicion(JavaDeclaration type, boolean sharesFile) {
         if (!type.tests().isEmpty()) {
             return Optional.of("the tests " + type.name() + ", which look hidden")
-                    .filter(any -> sharesFile && type.tests().stream().allMatch(test -> saysHidden(type, test)));
-        } else if (isModel(type)) {
+                    .filter(any -> sharesFile && type.tests().stream().allMatch(test -> isLabelledHidden(type, test)));
+        } else if (looksLikeSolution(type)) {
             return Optional.of(type.name() + ", which looks like a model solution");
         }
         return Optional.of(type.name() + ", which only hidden tests use")
-                .filter(any -> sharesFile && servesHiddenTests(type));
+                .filter(any -> sharesFile && isUsedOnlyByHiddenTests(type));
     }
 
-    /** Whether a test is labelled hidden or secret. The word is ignored if the reference's names have it too. */
-    private boolean saysHidden(JavaDeclaration type, MethodTree test) {
+    /** The words "hidden" and "secret" are ignored if the reference's names have them too. */
+    private boolean isLabelledHidden(JavaDeclaration type, MethodTree test) {
         return HIDDEN.matcher(type.name() + test.getName() + test.getModifiers())
                 .results()
                 .map(word -> word.group().toLowerCase(Locale.ROOT))
@@ -114,18 +115,18 @@ final class LeakHeuristics {
                         .noneMatch(part -> part.name().toLowerCase(Locale.ROOT).contains(word)));
     }
 
-    private boolean isModel(JavaDeclaration type) {
-        String twin = type.name().replaceAll("Reference|Oracle|Solution|Correct|Teacher|Staff|Instructor|_", "");
+    private boolean looksLikeSolution(JavaDeclaration type) {
+        String plainName = type.name().replaceAll("Reference|Oracle|Solution|Correct|Teacher|Staff|Instructor|_", "");
         return type.hasLogic()
                 && reference.stream().noneMatch(part -> part.text().contains(type.name()))
                 && reference.stream()
-                        .anyMatch(part -> part.owner().equals(twin)
+                        .anyMatch(part -> part.owner().equals(plainName)
                                 && part.isMethod()
                                 && part.hasLogic()
                                 && type.names().contains(part.name()));
     }
 
-    private boolean servesHiddenTests(JavaDeclaration type) {
+    private boolean isUsedOnlyByHiddenTests(JavaDeclaration type) {
         List<String> others = sources.stream()
                 .map(file -> switch (file.role()) {
                     case TESTS -> file.visible().replace(type.text(), "");

@@ -22,20 +22,20 @@ import org.apache.commons.io.FilenameUtils;
 /** Searches the files that learners would get of an imported lab for its solution and other private content. */
 final class LeakSearch {
 
-    private static final int DEPTH_MAX = 4;
+    private static final int ARCHIVE_DEPTH_MAX = 4;
 
     /** Shorter data, such as an expected number, may match by chance. */
     private static final int DATA_CHARS_MIN = 24;
 
-    /** Shorter data, such as an expected message, may well be quoted in the instructions. */
+    /** Shorter data may be quoted in the instructions, so it is a leak only if it is a file's whole text. */
     private static final int QUOTED_CHARS_MIN = 120;
 
     private final String lab;
     private final List<ImportedLabFile> files;
     private final PrivateCodeSearch code;
-    private final LeakHeuristics signs;
-    private final Set<String> types = new HashSet<>();
-    private final List<ImportedLabFile> data;
+    private final LeakHeuristics heuristics;
+    private final Set<String> privateTypes = new HashSet<>();
+    private final List<ImportedLabFile> privateDataFiles;
 
     LeakSearch(ProjectFolder project) throws IOException {
         this(project.project().getParent().getFileName().toString(), ImportedLabFile.of(project));
@@ -49,18 +49,19 @@ final class LeakSearch {
             files.addAll(ImportedLabFile.in(checks, ImportedLabFile.Place.OTHER, FileRole.PRIVATE, false));
         }
         code = new PrivateCodeSearch(files);
-        signs = new LeakHeuristics(files);
+        heuristics = new LeakHeuristics(files);
         files.stream()
                 .filter(file -> file.isJava() && file.hasPrivatePart())
-                .forEach(file -> types.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
-        data = files.stream()
+                .forEach(file ->
+                        privateTypes.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
+        privateDataFiles = files.stream()
                 .filter(file -> file.role() == FileRole.PRIVATE && !file.isJava())
                 .filter(file -> file.text().strip().length() >= DATA_CHARS_MIN)
                 .filter(file -> files.stream().noneMatch(other -> sharesOnPurpose(other, file)))
                 .toList();
     }
 
-    /** Hidden tests often repeat the cases of visible ones, or expect the same output. */
+    /** Whether a public file has the secret's text on purpose, as when hidden and visible tests share their cases. */
     private boolean sharesOnPurpose(ImportedLabFile shown, ImportedLabFile secret) {
         return shown.visible().contains(secret.text().strip())
                 && (shown.isPublished()
@@ -74,9 +75,9 @@ final class LeakSearch {
     }
 
     /** @throws UsageError that lists the files with something private, each with its first finding and a remedy */
-    void requireNoneIn(Map<String, byte[]> built) {
+    void requireNoneIn(Map<String, byte[]> handedOut) {
         Set<String> findings = new TreeSet<>();
-        built.forEach((path, content) -> {
+        handedOut.forEach((path, content) -> {
             String text = ImportedLabFile.textOf(content);
             if (files.stream()
                     .noneMatch(file -> file.isPublished() && file.visible().equals(text))) {
@@ -94,7 +95,7 @@ final class LeakSearch {
         }
     }
 
-    /** A handout and its grader have the teacher's files under other paths. */
+    /** The instructor's file that best matches a handed-out file, whose path may differ. */
     private Optional<ImportedLabFile> originOf(String path, String text) {
         return files.stream()
                 .filter(file -> file.role() == FileRole.GIVEN || file.role() == FileRole.TESTS)
@@ -123,15 +124,15 @@ final class LeakSearch {
 
     /** The first finding, as the text to append to the file's name. */
     private Optional<String> search(String path, byte[] content, boolean isOfStarter, int depth) {
-        Optional<Leak> leak = depth == 0 && path.endsWith(".java") ? Optional.empty() : privateType(path, content);
+        Optional<Leak> leak = depth == 0 && path.endsWith(".java") ? Optional.empty() : findPrivateType(path, content);
         if (leak.isEmpty() && !path.endsWith(".class")) {
             String text = ImportedLabFile.textOf(content);
-            leak = signs.inName(path).or(() -> privateData(text));
+            leak = heuristics.inName(path).or(() -> findPrivateData(text));
             if (text.indexOf(0) < 0) {
-                leak = leak.or(() -> code.in(path, text)).or(() -> signs.in(path, text, isOfStarter));
+                leak = leak.or(() -> code.in(path, text)).or(() -> heuristics.in(path, text, isOfStarter));
             }
         }
-        boolean isArchive = path.matches("(?i).*\\.(jar|zip|docx)") && depth < DEPTH_MAX;
+        boolean isArchive = path.matches("(?i).*\\.(jar|zip|docx)") && depth < ARCHIVE_DEPTH_MAX;
         return leak.map(found -> (found.line() > 0 ? ":" + found.line() : "") + ": " + found.what())
                 .or(() -> isArchive ? searchArchive(content, depth + 1) : Optional.empty());
     }
@@ -149,8 +150,8 @@ final class LeakSearch {
         }
     }
 
-    private Optional<Leak> privateData(String text) {
-        for (ImportedLabFile file : data) {
+    private Optional<Leak> findPrivateData(String text) {
+        for (ImportedLabFile file : privateDataFiles) {
             String secret = file.text().strip();
             if (secret.length() >= QUOTED_CHARS_MIN
                     ? text.contains(secret)
@@ -162,11 +163,11 @@ final class LeakSearch {
     }
 
     /** Finds a copy of a private class in a class file, a backup file, or a source in an archive. */
-    private Optional<Leak> privateType(String path, byte[] content) {
+    private Optional<Leak> findPrivateType(String path, byte[] content) {
         List<String> declared = List.of();
         if (path.endsWith(".class")) {
             String name = ClassFiles.topLevel(FilenameUtils.getBaseName(path));
-            if (types.stream().map(ClassFiles::simpleName).anyMatch(name::equals)) {
+            if (privateTypes.stream().map(ClassFiles::simpleName).anyMatch(name::equals)) {
                 declared = List.of(
                         ClassFiles.topLevel(ClassFiles.parse(content).name.replace('/', '.')));
             }
@@ -176,6 +177,9 @@ final class LeakSearch {
                 declared = SourceOutline.of(text).qualifiedTypes();
             }
         }
-        return declared.stream().filter(types::contains).findFirst().map(type -> new Leak(0, "a copy of " + type));
+        return declared.stream()
+                .filter(privateTypes::contains)
+                .findFirst()
+                .map(type -> new Leak(0, "a copy of " + type));
     }
 }

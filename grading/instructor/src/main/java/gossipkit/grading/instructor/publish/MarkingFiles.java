@@ -52,7 +52,7 @@ record MarkingFiles(KitFolder kit, Lab lab) {
         return files;
     }
 
-    /** A package has no course folder, so each lab lies where built-in ones do. */
+    /** A package has no course folder, so a course's own lab gets the paths of a built-in lab. */
     private void addAll(Path folder, String parent, Map<String, byte[]> files) throws IOException {
         for (Path file : CourseFolder.files(folder)) {
             files.put(parent + lab + "/" + PathOrder.nameIn(folder, file), PortableFiles.read(file));

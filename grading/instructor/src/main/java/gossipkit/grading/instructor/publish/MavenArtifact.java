@@ -21,9 +21,9 @@ record MavenArtifact(String name, String version) {
         return GROUP + "/" + name + "/" + version + "/" + name + "-" + version + ending;
     }
 
-    /** @param needed the paths of the jars that it depends on */
-    byte[] pom(List<String> needed) {
-        String dependencies = needed.stream().map(MavenArtifact::dependency).collect(Collectors.joining());
+    byte[] pom(List<String> dependencyJars) {
+        String dependencies =
+                dependencyJars.stream().map(MavenArtifact::dependency).collect(Collectors.joining());
         return """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <modelVersion>4.0.0</modelVersion>
@@ -36,7 +36,6 @@ record MavenArtifact(String name, String version) {
                 """.formatted(GROUP, name, version, dependencies).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Derives group, artifact and version from the jar's path in a Maven repository. */
     private static String dependency(String jar) {
         String[] parts = jar.split("/");
         int last = parts.length - 1;

@@ -15,8 +15,7 @@ final class PortableFiles {
 
     private static final Pattern TEXT =
             Pattern.compile(".*(\\.(java|md|xml|txt|ya?ml|json|config|cmd|gitignore|gitattributes)|LICENSE|/kit)");
-    /** What file managers and editors leave in a folder. */
-    private static final Pattern LITTER =
+    private static final Pattern EDITOR_LEFTOVERS =
             Pattern.compile("(?i)\\.DS_Store|\\._.*|Thumbs\\.db|desktop\\.ini|.*~|\\..*\\.swp");
 
     private PortableFiles() {}
@@ -25,7 +24,8 @@ final class PortableFiles {
     static SortedMap<String, Path> in(Path folder) throws IOException {
         SortedMap<String, Path> files = CodeSources.filesIn(folder);
         files.values()
-                .removeIf(file -> LITTER.matcher(file.getFileName().toString()).matches());
+                .removeIf(file ->
+                        EDITOR_LEFTOVERS.matcher(file.getFileName().toString()).matches());
         return files;
     }
 

@@ -27,12 +27,12 @@ final class PrivateCodeSearch {
     /** Edited copies are recognised only for methods with this many fingerprints, about ten lines. */
     private static final int PRINTS_MIN = 14;
 
-    private static final int PERCENT_MIN = 80;
-    private static final Pattern TELLING_LITERAL = Pattern.compile("(?!10*\\D?$)\\d{2,}.*|\".{8,}\"");
+    private static final int SIMILARITY_PERCENT_MIN = 80;
+    private static final Pattern DISTINCTIVE_LITERAL = Pattern.compile("(?!10*\\D?$)\\d{2,}.*|\".{8,}\"");
 
-    private final Map<CodePassage, String> anywhere = new LinkedHashMap<>();
-    private final Map<CodePassage, String> inPages = new LinkedHashMap<>();
-    private final Map<Prints, String> edited = new LinkedHashMap<>();
+    private final Map<CodePassage, String> soughtEverywhere = new LinkedHashMap<>();
+    private final Map<CodePassage, String> soughtOutsideJava = new LinkedHashMap<>();
+    private final Map<Prints, String> soughtEdited = new LinkedHashMap<>();
     private final List<CodePassage.Reading> published = new ArrayList<>();
     private final List<CodePassage.Reading> visibleTests = new ArrayList<>();
     private final List<JavaDeclaration> starter = new ArrayList<>();
@@ -54,13 +54,12 @@ final class PrivateCodeSearch {
         List<ImportedLabFile> secret = files.stream()
                 .filter(file -> file.isJava() && file.hasPrivatePart())
                 .toList();
-        secret.forEach(file -> given.addAll(scaffoldingOf(file)));
+        secret.forEach(file -> given.addAll(starterClassesOf(file)));
         fingerprinting = new Fingerprinting(given);
         secret.forEach(this::add);
     }
 
-    /** The starter's own versions of the classes of that file. */
-    private List<String> scaffoldingOf(ImportedLabFile file) {
+    private List<String> starterClassesOf(ImportedLabFile file) {
         List<String> types = SourceOutline.of(file.text()).types();
         return starter.stream()
                 .filter(type -> type.isTopLevel() && types.contains(type.name()))
@@ -68,100 +67,102 @@ final class PrivateCodeSearch {
                 .toList();
     }
 
+    /** Adds the file's private tests, methods and marked regions to the search, unless learners have them anyway. */
     private void add(ImportedLabFile file) {
         List<JavaDeclaration> parts = JavaDeclaration.in(file.text());
-        List<CodePassage.Reading> known = new ArrayList<>(published);
-        known.add(CodePassage.read(file.visible()));
+        List<CodePassage.Reading> publicCode = new ArrayList<>(published);
+        publicCode.add(CodePassage.read(file.visible()));
         boolean isOfTests = file.role() != FileRole.LEARNER
                 && parts.stream().anyMatch(part -> !part.tests().isEmpty());
         if (isOfTests) {
             parts.stream()
                     .filter(part -> part.isTopLevel() && !part.tests().isEmpty() && file.role() == FileRole.PRIVATE)
                     .forEach(type -> add(
-                            anywhere,
+                            soughtEverywhere,
                             new CodePassage(type.body(), Set.of()),
                             "the hidden tests " + type.name(),
-                            known));
+                            publicCode));
             // Hidden tests often repeat visible ones, and their helpers.
-            known.addAll(visibleTests);
+            publicCode.addAll(visibleTests);
         }
-        scaffoldingOf(file).forEach(type -> known.add(CodePassage.read(type)));
+        starterClassesOf(file).forEach(type -> publicCode.add(CodePassage.read(type)));
         Set<String> names =
                 parts.stream().flatMap(part -> part.names().stream()).collect(Collectors.toSet());
         for (JavaDeclaration method :
                 parts.stream().filter(JavaDeclaration::isMethod).toList()) {
             String name = method.owner() + "." + method.name();
             if (isOfTests && !method.tests().isEmpty()) {
-                addTest(method, "the hidden test " + name, known);
+                addTest(method, "the hidden test " + name, publicCode);
             } else if (method.hasLogic()) {
                 addLogic(
                         method,
                         names,
                         (file.role() == FileRole.LEARNER ? "the reference's " : "the private ") + name,
-                        known);
+                        publicCode);
                 Prints prints = fingerprinting.of(List.of(method.body()));
                 if (!isOfTests && file.visible().isEmpty() && prints.count() >= PRINTS_MIN) {
-                    edited.put(prints, "code that is nearly the same as " + name);
+                    soughtEdited.put(prints, "code that is nearly the same as " + name);
                 }
             }
         }
         for (SolutionMarkers.Region region : SolutionMarkers.in(file.path(), file.text())) {
             CodePassage marked = new CodePassage(file.text().substring(region.start(), region.end()), Set.of());
             if (marked.tokens().size() >= TOKENS_MIN) {
-                add(inPages, marked, "code that is marked in " + file.name(), known);
+                add(soughtOutsideJava, marked, "code that is marked in " + file.name(), publicCode);
             }
         }
     }
 
     private void add(
-            Map<CodePassage, String> sought, CodePassage passage, String what, List<CodePassage.Reading> known) {
-        if (passage.lineIn(known).isEmpty()) {
+            Map<CodePassage, String> sought, CodePassage passage, String what, List<CodePassage.Reading> publicCode) {
+        if (passage.lineIn(publicCode).isEmpty()) {
             sought.putIfAbsent(passage, "a copy of " + what);
         }
     }
 
-    private void addTest(JavaDeclaration test, String what, List<CodePassage.Reading> known) {
+    private void addTest(JavaDeclaration test, String what, List<CodePassage.Reading> publicCode) {
         Set<String> variables = new HashSet<>(test.names());
         // A test may be named like the method that it calls.
         variables.remove(test.name());
         CodePassage body = new CodePassage(test.body(), variables);
-        add(anywhere, isTelling(body) ? body : new CodePassage(test.text(), Set.of()), what, known);
+        add(soughtEverywhere, isDistinctive(body) ? body : new CodePassage(test.text(), Set.of()), what, publicCode);
     }
 
     private void addLogic(
-            JavaDeclaration method, Set<String> namesOfFile, String what, List<CodePassage.Reading> known) {
+            JavaDeclaration method, Set<String> namesOfFile, String what, List<CodePassage.Reading> publicCode) {
         CodePassage body = new CodePassage(method.body(), method.names());
         if (body.tokens().size() >= LONG_TOKENS_MIN) {
-            add(anywhere, new CodePassage(body.tokens(), namesOfFile), what, known);
-        } else if (isTelling(body)) {
-            add(anywhere, body, what, known);
+            add(soughtEverywhere, new CodePassage(body.tokens(), namesOfFile), what, publicCode);
+        } else if (isDistinctive(body)) {
+            add(soughtEverywhere, body, what, publicCode);
         } else {
             String fromName = method.text().substring(Math.max(0, method.text().indexOf(method.name() + "(")));
-            add(inPages, new CodePassage(fromName, Set.of()), what, known);
+            add(soughtOutsideJava, new CodePassage(fromName, Set.of()), what, publicCode);
         }
     }
 
-    private static boolean isTelling(CodePassage body) {
+    private static boolean isDistinctive(CodePassage body) {
         return body.tokens().size() >= TOKENS_MIN
-                || body.tokens().stream().anyMatch(TELLING_LITERAL.asMatchPredicate());
+                || body.tokens().stream().anyMatch(DISTINCTIVE_LITERAL.asMatchPredicate());
     }
 
     Optional<Leak> in(String path, String text) {
         List<CodePassage.Reading> readings = CodePassage.readings(text);
-        return copy(anywhere, readings).or(() -> path.endsWith(".java") ? editedCopy(text) : copy(inPages, readings));
+        return findCopy(soughtEverywhere, readings)
+                .or(() -> path.endsWith(".java") ? findEditedCopy(text) : findCopy(soughtOutsideJava, readings));
     }
 
-    private static Optional<Leak> copy(Map<CodePassage, String> sought, List<CodePassage.Reading> readings) {
+    private static Optional<Leak> findCopy(Map<CodePassage, String> sought, List<CodePassage.Reading> readings) {
         return sought.entrySet().stream()
                 .flatMap(one -> one.getKey().lineIn(readings).map(line -> new Leak(line, one.getValue())).stream())
                 .findFirst();
     }
 
-    private Optional<Leak> editedCopy(String text) {
-        for (JavaDeclaration part : edited.isEmpty() ? List.<JavaDeclaration>of() : JavaDeclaration.in(text)) {
+    private Optional<Leak> findEditedCopy(String text) {
+        for (JavaDeclaration part : soughtEdited.isEmpty() ? List.<JavaDeclaration>of() : JavaDeclaration.in(text)) {
             Prints prints = fingerprinting.of(List.of(part.body()));
-            for (Map.Entry<Prints, String> one : edited.entrySet()) {
-                if (part.isMethod() && one.getKey().percentOfBoth(prints) >= PERCENT_MIN) {
+            for (Map.Entry<Prints, String> one : soughtEdited.entrySet()) {
+                if (part.isMethod() && one.getKey().percentOfBoth(prints) >= SIMILARITY_PERCENT_MIN) {
                     return Optional.of(Leak.at(text, part.start(), one.getValue()));
                 }
             }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /** Collects the files of an imported project that learners get: the starter, given files and visible tests. */
 public final class ProjectContent {
 
-    private final SortedMap<String, byte[]> all = new TreeMap<>();
+    private final SortedMap<String, byte[]> byTeachersPath = new TreeMap<>();
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final SortedMap<String, byte[]> starter = new TreeMap<>();
     private final ProjectLayout layout;
@@ -39,8 +39,9 @@ public final class ProjectContent {
         Set<String> edited = new HashSet<>(fromStarter.keySet());
         edited.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
         fromStarter.keySet().stream()
-                .filter(path -> isOfTests(path, fromStarter.get(path)))
+                .filter(path -> isTestSource(path, fromStarter.get(path)))
                 .forEach(testFiles::add);
+        // If the starter has a copy of a given file, learners get that copy, and do not edit it.
         for (String path : List.copyOf(given.keySet())) {
             project.copyInStarter(path)
                     .map(file -> PathOrder.nameIn(starterFolder, file))
@@ -66,17 +67,17 @@ public final class ProjectContent {
                 edited.remove(target);
             }
         }
-        all.putAll(given);
-        all.putAll(fromStarter);
+        byTeachersPath.putAll(given);
+        byTeachersPath.putAll(fromStarter);
         layout = new ProjectLayout(
-                all,
+                byTeachersPath,
                 testFiles,
                 Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(FileRole.LEARNER)))
                         .filter(any -> project.hasNamedStarter()),
                 earlier);
-        all.forEach((path, content) -> {
+        byTeachersPath.forEach((path, content) -> {
             String target = layout.pathOf(path);
-            (edited.contains(path) ? starter : files).put(target, all.getOrDefault(target, content));
+            (edited.contains(path) ? starter : files).put(target, byTeachersPath.getOrDefault(target, content));
         });
         starter.keySet().removeAll(files.keySet());
         files.putAll(starter);
@@ -97,7 +98,7 @@ public final class ProjectContent {
         return contents;
     }
 
-    private static boolean isOfTests(String path, byte[] content) {
+    private static boolean isTestSource(String path, byte[] content) {
         return path.endsWith(".java")
                 && (path.matches("(src/)?tests?/.*") || new TypeReferences(TextFile.decode(content)).mayDeclareTests());
     }
@@ -126,7 +127,7 @@ public final class ProjectContent {
     }
 
     SortedMap<String, byte[]> byTeachersPaths() {
-        return all;
+        return byTeachersPath;
     }
 
     /** All files, by the learners' paths. */

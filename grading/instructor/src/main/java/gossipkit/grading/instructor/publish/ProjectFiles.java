@@ -53,6 +53,7 @@ final class ProjectFiles {
                 layout.followsStarter());
     }
 
+    /** Keeps the project's own pom if learners get all that it needs, and otherwise adds the generated one. */
     private void addPom(ProjectPom generated) {
         if (files.containsKey(POM)) {
             Optional<String> missing = ProjectPom.missing(TextFile.decode(files.get(POM)), files.keySet());

@@ -72,7 +72,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         return entries;
     }
 
-    /** None, since a project's names and lines may also occur in the kit's public files. */
+    /** Empty: a project's names and lines may also occur in the kit's public files, and would be false alarms. */
     @Override
     public List<Path> secretSources(KitFolder kit) {
         return List.of();

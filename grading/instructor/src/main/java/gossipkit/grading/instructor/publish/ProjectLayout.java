@@ -28,7 +28,7 @@ final class ProjectLayout {
     private final Map<String, String> packages = new TreeMap<>();
     private final Set<String> testFiles;
     private final Set<String> ofNamedStarter;
-    private final boolean sideBySide;
+    private final boolean hasVersionFolders;
     private final boolean followsStarter;
     private final boolean keepsPaths;
     private String sources;
@@ -79,7 +79,7 @@ final class ProjectLayout {
                         .orElseGet(() -> files.keySet().stream()
                                 .map(StarterFolder::withoutVersion)
                                 .noneMatch(BUILD_FILES::contains));
-        sideBySide = isSideBySide(named);
+        hasVersionFolders = usesVersionFolders(named);
         sources = commonFolder(roots(false))
                 .orElseGet(() ->
                         followsStarter ? withoutVersion(named.orElseThrow().referenceRoot()) : MAVEN_SOURCES);
@@ -98,7 +98,8 @@ final class ProjectLayout {
         }
     }
 
-    private boolean isSideBySide(Optional<NamedStarter> named) {
+    /** Whether paths begin with a version folder, such as {@code solution}, which learners' paths leave out. */
+    private boolean usesVersionFolders(Optional<NamedStarter> named) {
         return followsStarter
                 ? named.orElseThrow().lacksTopFolder()
                 : packages.keySet().stream().map(this::rootOf).anyMatch(StarterFolder::isInVersion)
@@ -106,10 +107,11 @@ final class ProjectLayout {
     }
 
     private boolean hasUsableBuild(Set<String> paths, Optional<NamedStarter> named) {
-        return (!sideBySide || named.isPresent())
+        return (!hasVersionFolders || named.isPresent())
                 && paths.stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains);
     }
 
+    /** Whether the named starter decides the layout. In a new handout it does, unless there is a build file. */
     boolean followsStarter() {
         return followsStarter;
     }
@@ -136,8 +138,8 @@ final class ProjectLayout {
 
     private String withoutVersion(String path) {
         // The import stores a loose class of the starter under the path of the reference.
-        boolean isLearners = ofNamedStarter.contains(path) && !(followsStarter && StarterFolder.isInSolution(path));
-        return sideBySide && !isLearners ? StarterFolder.withoutVersion(path) : path;
+        boolean isLearnersPath = ofNamedStarter.contains(path) && !(followsStarter && StarterFolder.isInSolution(path));
+        return hasVersionFolders && !isLearnersPath ? StarterFolder.withoutVersion(path) : path;
     }
 
     private Stream<String> roots(boolean ofTests) {

@@ -36,7 +36,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
             "(org\\.(springframework|apache|sonatype|jboss|eclipse|codehaus)|io\\.(quarkus|micronaut|helidon))(\\..*)?");
 
     /** A plugin's own file, an address, or a path with a property. */
-    private static final Pattern ELSEWHERE = Pattern.compile("^(google|sun)_checks\\.xml$|^https?:|\\$\\{");
+    private static final Pattern NOT_A_PROJECT_FILE = Pattern.compile("^(google|sun)_checks\\.xml$|^https?:|\\$\\{");
 
     /** Names something that the pom needs, but that is neither among the files nor in a Maven repository. */
     static Optional<String> missing(String pom, Set<String> files) {
@@ -45,10 +45,10 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
 
     /** Finds a parent pom that learners may lack. In doubt it counts as local, since a generated pom is safe. */
     private static Optional<String> localParent(String pom) {
-        boolean isFound = !values(pom, "project/parent/relativePath").isEmpty()
+        boolean isResolvable = !values(pom, "project/parent/relativePath").isEmpty()
                 || values(pom, "project/parent/groupId").stream().anyMatch(PUBLIC_GROUP.asMatchPredicate());
         return values(pom, "project/parent/artifactId").stream()
-                .filter(parent -> !isFound)
+                .filter(parent -> !isResolvable)
                 .map(parent -> "its parent " + parent + " (if a repository has it, add <relativePath/> to <parent>)")
                 .findFirst();
     }
@@ -63,7 +63,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                 .findFirst();
     }
 
-    private static Stream<String> paths(String pom) {
+    private static Stream<String> referencedPaths(String pom) {
         // A plugin reads its files only if the build runs it, and may find them in a dependency of its own.
         boolean pluginsReadFiles = !values(pom, "execution").isEmpty()
                 && values(pom, "plugin/dependencies/dependency/groupId").stream()
@@ -77,18 +77,19 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
     }
 
     private static Optional<String> missingPath(String pom, Set<String> files) {
-        return paths(pom)
+        return referencedPaths(pom)
                 .map(path -> BASE_FOLDER
                         .matcher(path)
                         .replaceFirst("")
                         .replaceFirst("/$", "")
                         .replace('\\', '/'))
-                .filter(path -> !path.isEmpty() && !ELSEWHERE.matcher(path).find())
+                .filter(path ->
+                        !path.isEmpty() && !NOT_A_PROJECT_FILE.matcher(path).find())
                 .filter(path -> files.stream().noneMatch(file -> (file + "/").startsWith(path + "/")))
                 .findFirst();
     }
 
-    /** The texts of the elements whose paths end in {@code names}. Entities stay unresolved: Maven has its own. */
+    /** The texts of the elements whose paths end in {@code names}. Does not resolve XML entities. */
     static List<String> values(String pom, String names) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -124,7 +125,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
     String text() {
         CardNode card = Labs.card(lab.id()).get("exercise").get("imported");
         String resources = card.texts("resources").stream()
-                .map(path -> "      <resource>\n        <directory>" + moved(path) + "</directory>\n"
+                .map(path -> "      <resource>\n        <directory>" + learnersFolder(path) + "</directory>\n"
                         + "        <excludes><exclude>**/*.java</exclude><exclude>target/</exclude><exclude>grading/</exclude></excludes>\n"
                         + "      </resource>\n")
                 .collect(Collectors.joining());
@@ -140,7 +141,9 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                         resources,
                         otherLabs("exclude"),
                         otherLabs("testExclude"),
-                        moved(card.find("workingDirectory").map(CardNode::text).orElse(".")));
+                        learnersFolder(card.find("workingDirectory")
+                                .map(CardNode::text)
+                                .orElse(".")));
     }
 
     /** Excludes the folders of labs that an update may add, if the source root is the handout's root. */
@@ -151,8 +154,8 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                 .collect(Collectors.joining());
     }
 
-    private String moved(String teachers) {
-        return absolute(layout.pathOf(FilenameUtils.normalize(teachers + "/", true)));
+    private String learnersFolder(String teachersFolder) {
+        return absolute(layout.pathOf(FilenameUtils.normalize(teachersFolder + "/", true)));
     }
 
     private static String absolute(String path) {
@@ -178,7 +181,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         for (String path : lab.project().entries().keySet()) {
             if (PublicProject.isLibrary(path)) {
                 String file = "      <scope>system</scope>\n      <systemPath>${jars}/"
-                        + escape(Project.besideJars(path)) + "</systemPath>\n";
+                        + escape(Project.pathInHandout(path)) + "</systemPath>\n";
                 xml.append(dependency(
                         "course.lib", FilenameUtils.getBaseName(path).replaceAll("[^\\w.-]", "-"), "1", file));
             }

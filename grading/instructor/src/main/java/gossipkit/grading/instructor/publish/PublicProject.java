@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 /** An imported lab for a grader that learners can read: no hidden files, and nothing private in its lab.yaml. */
 final class PublicProject {
 
-    private static final Pattern OF_FILES =
+    private static final Pattern FILE_LIST_KEY =
             Pattern.compile("/exercise/imported/(files|hidden|published|resources|workingDirectory)");
-    private static final Pattern OF_CHECK = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
-    private static final Pattern OF_CLASS = Pattern.compile("/exercise/items/[^/]+/class=(.*)");
+    private static final Pattern CHECK_ENTRY = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
+    private static final Pattern CLASS_ENTRY = Pattern.compile("/exercise/items/[^/]+/class=(.*)");
     private static final String LEFT_OUT = "/exercise/imported/leftOut=";
 
     private final Lab lab;
@@ -71,17 +71,18 @@ final class PublicProject {
         return entries;
     }
 
+    /** Whether learners may see an entry of lab.yaml, which is given as {@code /path/of/keys=value}. */
     private boolean isPublic(String value) {
-        Matcher check = OF_CHECK.matcher(value);
+        Matcher check = CHECK_ENTRY.matcher(value);
         if (check.matches()) {
             return visible.check(check.group(1) + "." + check.group(2)).isPresent();
         }
-        Matcher type = OF_CLASS.matcher(value);
+        Matcher type = CLASS_ENTRY.matcher(value);
         if (type.matches()) {
             return files.containsKey(Folder.CLASSES.path(false) + type.group(1));
         }
         return value.startsWith(LEFT_OUT)
                 ? visible.check(value.substring(LEFT_OUT.length())).isPresent()
-                : !OF_FILES.matcher(value).matches();
+                : !FILE_LIST_KEY.matcher(value).matches();
     }
 }

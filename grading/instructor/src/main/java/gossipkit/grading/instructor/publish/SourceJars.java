@@ -21,10 +21,7 @@ final class SourceJars {
 
     private final SortedMap<String, SortedMap<String, byte[]>> jars = new TreeMap<>();
 
-    /**
-     * @param labs the labs to hand out; the sources of other labs are left out
-     * @param version the version of the jars with the classes
-     */
+    /** Leaves out the sources of all other labs. {@code version} is the version of the jars with the classes. */
     SourceJars(KitFolder kit, Collection<Lab> labs, String version) throws IOException {
         List<Path> roots = Stream.concat(Stream.of(kit.root()), labs.stream().map(kit::rootOf))
                 .filter(root -> Files.isDirectory(root.resolve("exercise")))
@@ -37,7 +34,7 @@ final class SourceJars {
             for (Path root : roots) {
                 for (Map.Entry<String, Path> file : PortableFiles.in(root.resolve(module + "/src/main/java"))
                         .entrySet()) {
-                    if (belongs(file.getKey(), others)) {
+                    if (isHandedOut(file.getKey(), others)) {
                         sources.put(file.getKey(), PortableFiles.read(file.getValue()));
                     }
                 }
@@ -51,8 +48,8 @@ final class SourceJars {
         }
     }
 
-    /** Whether a handout without those other labs has the source with that path in its module. */
-    static boolean belongs(String path, List<Lab> others) {
+    /** Whether a handout has the source at that path in its module. {@code others} are the labs that it lacks. */
+    static boolean isHandedOut(String path, List<Lab> others) {
         return !path.startsWith("gossipkit/exercise/")
                 && !Contents.isHidden(path)
                 && others.stream().noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));

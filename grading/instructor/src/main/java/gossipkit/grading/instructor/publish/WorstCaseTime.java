@@ -18,12 +18,12 @@ public final class WorstCaseTime {
     /** In minutes on one core, rounded up. */
     public static long minutes(Lab lab) {
         CheckCatalogue catalogue = CheckCatalogue.of(lab);
-        Duration sum = Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream())
+        Duration total = Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream())
                 .collect(Collectors.groupingBy(check -> check.item().id() + " " + check.hidden()))
                 .values()
                 .stream()
                 .map(checks -> RunKind.of(lab).computingMax(lab, checks))
                 .reduce(OVERHEAD, Duration::plus);
-        return sum.minusNanos(1).toMinutes() + 1;
+        return total.minusNanos(1).toMinutes() + 1;
     }
 }

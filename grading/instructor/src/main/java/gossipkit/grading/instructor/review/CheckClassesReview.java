@@ -66,11 +66,11 @@ final class CheckClassesReview {
 
     private void reviewTask(Item item, List<Class<?>> shown, List<Class<?>> hidden) {
         LabStandard.of(lab)
-                .problemOfTask(item, count(item, shown), count(item, hidden))
+                .problemOfTask(item, countClassesOf(item, shown), countClassesOf(item, hidden))
                 .ifPresent(what -> flaws.add(LabFileText.card(kit, lab).flaw(what, " " + item.id() + ":\n")));
     }
 
-    private long count(Item item, List<Class<?>> classes) {
+    private long countClassesOf(Item item, List<Class<?>> classes) {
         return classes.stream()
                 .filter(type -> !ActiveCourse.adds(lab.id(), type))
                 .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id())
@@ -99,17 +99,17 @@ final class CheckClassesReview {
     private Optional<String> problemOf(Class<?> type, Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
         boolean isHidden = type.getPackageName().endsWith(".hidden");
-        Optional<String> noRules = isHidden
+        Optional<String> missingRulesProblem = isHidden
                 ? Optional.empty()
                 : LabStandard.of(lab).unlessOptional("name the rules that it checks: @Check(rules = ...)");
-        if (check == null && noRules.isEmpty()) {
+        if (check == null && missingRulesProblem.isEmpty()) {
             return Optional.empty();
         }
         if (ofGuarantee && (check == null || check.rules().length > 0)) {
             return Optional.of("a guarantee names no rules: @Check(rules = {})");
         }
-        if (check == null || check.rules().length == 0 && !ofGuarantee && noRules.isPresent()) {
-            return noRules;
+        if (check == null || check.rules().length == 0 && !ofGuarantee && missingRulesProblem.isPresent()) {
+            return missingRulesProblem;
         }
         if (!TestMethods.isTest(method)) {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");

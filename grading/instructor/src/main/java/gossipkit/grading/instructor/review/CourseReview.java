@@ -43,19 +43,19 @@ public final class CourseReview {
     public void requireChecks() {
         for (String name : CourseFolder.labsIn(course.visibleChecks())) {
             Lab lab = Labs.whole(name);
-            List<Class<?>> marked = CheckCatalogue.shownClasses(lab).stream()
+            List<Class<?>> checkClasses = CheckCatalogue.shownClasses(lab).stream()
                     .sorted(Comparator.comparing(ActiveCourse::has))
                     .toList();
-            classesIn("gossipkit.tests." + lab).forEach(type -> requireMarked(lab, type, marked));
+            classesIn("gossipkit.tests." + lab).forEach(type -> requireRunnable(lab, type, checkClasses));
             requireNoFlaw(lab, course.visibleChecks());
-            requireOwnIds(marked, some -> new CheckCatalogue(lab, some, List.of()));
+            requireUniqueIds(checkClasses, some -> new CheckCatalogue(lab, some, List.of()));
         }
         for (String name : CourseFolder.labsIn(course.checks())) {
             Lab lab = Labs.whole(name);
-            List<Class<?>> marked = CheckCatalogue.hiddenClasses(lab);
-            hiddenClasses(lab).forEach(type -> requireMarked(lab, type, marked));
+            List<Class<?>> checkClasses = CheckCatalogue.hiddenClasses(lab);
+            hiddenClasses(lab).forEach(type -> requireRunnable(lab, type, checkClasses));
             requireNoFlaw(lab, course.checks());
-            requireOwnIds(marked, some -> new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), some));
+            requireUniqueIds(checkClasses, some -> new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), some));
         }
     }
 
@@ -84,11 +84,11 @@ public final class CourseReview {
                 .sorted(Comparator.comparing(Class::getName));
     }
 
-    private void requireMarked(Lab lab, Class<?> type, List<Class<?>> marked) {
+    private void requireRunnable(Lab lab, Class<?> type, List<Class<?>> checkClasses) {
         List<String> items = lab.items().stream().map(Item::id).toList();
         LabFileText source = LabFileText.read(kit.sourceOf(type));
         String declaration = "class " + type.getSimpleName();
-        if (marked.contains(type)) {
+        if (checkClasses.contains(type)) {
             for (String item : tasksOf(type)) {
                 if (item.equals(Checks.GUARANTEES)) {
                     String problem = kit.sourceOf(type).startsWith(course.visibleChecks())
@@ -106,7 +106,7 @@ public final class CourseReview {
                         "the checks of an abstract class cannot run. Write @Checks above each class that extends it instead",
                         declaration));
             }
-        } else if (hasChecksThatDoNotRun(type, marked)) {
+        } else if (hasChecksThatDoNotRun(type, checkClasses)) {
             String remedy = type.isAnnotationPresent(Checks.class)
                     ? "Move the class from its subpackage into the folder above"
                     : "Write @Checks(\"TASK\") above the class; the tasks are " + String.join(", ", items);
@@ -124,16 +124,16 @@ public final class CourseReview {
     }
 
     /** A class without {@code @Checks} runs only as a supertype or a group of checks of a class that has it. */
-    private static boolean hasChecksThatDoNotRun(Class<?> type, List<Class<?>> marked) {
+    private static boolean hasChecksThatDoNotRun(Class<?> type, List<Class<?>> checkClasses) {
         return Stream.of(type.getDeclaredMethods()).anyMatch(CheckMethod::isCheck)
-                && marked.stream().noneMatch(type::isAssignableFrom)
-                && marked.stream()
+                && checkClasses.stream().noneMatch(type::isAssignableFrom)
+                && checkClasses.stream()
                         .flatMap(one -> CheckMethod.in(one).stream())
                         .noneMatch(check -> type.isAssignableFrom(check.owner()));
     }
 
-    /** The catalogue refuses two checks with one id, but does not know their files. This blames the later class. */
-    private void requireOwnIds(List<Class<?>> classes, Consumer<List<Class<?>>> catalogue) {
+    /** Adds the classes to a catalogue one by one, to find the class that repeats the id of a check. */
+    private void requireUniqueIds(List<Class<?>> classes, Consumer<List<Class<?>>> catalogue) {
         for (int count = 1; count <= classes.size(); count++) {
             try {
                 catalogue.accept(classes.subList(0, count));

@@ -18,7 +18,7 @@ import picocli.CommandLine.Help;
 /** Checks for {@code kit verify} that the commands in a lab's debrief print the answers that the page shows. */
 final class DebriefReview {
 
-    private static final String PROMISE = "the debrief's experiments print its answers";
+    private static final String REQUIREMENT = "the debrief's experiments print its answers";
     private static final int EXPERIMENTS_MIN = 3;
 
     private final Equipment equipment;
@@ -37,7 +37,7 @@ final class DebriefReview {
 
     Finding review() {
         if (!page.exists()) {
-            return Finding.of(PROMISE, LabReview.NONE, List.of());
+            return Finding.of(REQUIREMENT, LabReview.NONE, List.of());
         }
         List<Flaw> flaws = flawsOfThePage();
         if (experiments.size() == answers.size()) {
@@ -45,7 +45,7 @@ final class DebriefReview {
                 run(experiments.get(index), answers.get(index)).ifPresent(flaws::add);
             }
         }
-        return Finding.of(PROMISE, experiments.size() + " experiments", flaws);
+        return Finding.of(REQUIREMENT, experiments.size() + " experiments", flaws);
     }
 
     /** The flaws that show without running a command. */

@@ -23,7 +23,7 @@ import java.util.regex.MatchResult;
 /** Checks for {@code kit verify} that the last example test in the instructions works as a learner's test. */
 final class ExampleTestReview {
 
-    private static final String PROMISE = "the example test passes on correct solutions and fails on a trivial one";
+    private static final String REQUIREMENT = "the example test passes on correct solutions and fails on a trivial one";
     private static final String FILE = "Example.java";
 
     private final Subjects subjects;
@@ -41,7 +41,7 @@ final class ExampleTestReview {
                 .filter(block -> new TypeReferences(block.group(1)).mayDeclareTests())
                 .reduce((earlier, later) -> later);
         if (example.isEmpty()) {
-            return Finding.of(PROMISE, LabReview.NONE, List.of());
+            return Finding.of(REQUIREMENT, LabReview.NONE, List.of());
         }
         String source = example.get().group(1);
         int line = page.lineAt(example.get().start(1));
@@ -52,13 +52,13 @@ final class ExampleTestReview {
             List<Flaw> flaws = problemsOf(isolated, tests).stream()
                     .map(what -> new Flaw(page.path(), line, what))
                     .toList();
-            return Finding.of(PROMISE, "line " + line + " of README.md", flaws);
+            return Finding.of(REQUIREMENT, "line " + line + " of README.md", flaws);
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             List<Flaw> flaws = Flaw.of(page.path().resolveSibling(FILE), why.errors()).stream()
                     .map(flaw -> new Flaw(page.path(), Math.max(line, flaw.line()), flaw.text()))
                     .toList();
-            return Finding.of(PROMISE, "", flaws);
+            return Finding.of(REQUIREMENT, "", flaws);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** Checks for {@code kit verify} that each bug of a lab's hunt applies to its variant, and fails its task. */
 final class HuntReview {
 
-    private static final String PROMISE = "each bug of the hunt fails its task";
+    private static final String REQUIREMENT = "each bug of the hunt fails its task";
     private static final long SEED = 1;
 
     private final Equipment equipment;
@@ -34,25 +34,24 @@ final class HuntReview {
         this.file = LabFileText.read(equipment.kit().bugs(lab));
     }
 
-    /** @param gradedMax how many of the bugs are graded */
-    Finding review(int gradedMax, Consumer<String> doing) {
+    Finding review(int bugsToGradeMax, Consumer<String> progress) {
         if (!file.exists()) {
-            return Finding.of(PROMISE, LabReview.NONE + ", so a hunt deals out mutants", List.of());
+            return Finding.of(REQUIREMENT, LabReview.NONE + ", so a hunt deals out mutants", List.of());
         }
         List<Bug> bugs;
         try {
             bugs = Bug.all(equipment.kit(), lab);
         } catch (UsageError misfit) {
-            return Finding.of(PROMISE, "", Flaw.of(file.path(), List.of(misfit.error())));
+            return Finding.of(REQUIREMENT, "", Flaw.of(file.path(), List.of(misfit.error())));
         }
         Grader grader = equipment.outcomes(lab);
         List<Flaw> flaws = new ArrayList<>();
-        for (Bug bug : bugs.subList(0, Math.min(gradedMax, bugs.size()))) {
+        for (Bug bug : bugs.subList(0, Math.min(bugsToGradeMax, bugs.size()))) {
             String id = bug.mutant().id();
-            doing.accept("the bug " + id);
+            progress.accept("the bug " + id);
             problemOf(bug, grader).ifPresent(what -> flaws.add(file.flaw(what, " " + id + ":")));
         }
-        return Finding.of(PROMISE, bugs.size() + " bugs", flaws);
+        return Finding.of(REQUIREMENT, bugs.size() + " bugs", flaws);
     }
 
     private Optional<String> problemOf(Bug bug, Grader grader) {

@@ -41,7 +41,7 @@ final class ImplementationsReview {
     }
 
     /** Checks that all arguments and results of the lab's interface can be sent to and from the sandbox. */
-    Finding crossing() {
+    Finding reviewTransferableTypes() {
         List<Flaw> flaws = new ArrayList<>();
         for (Part part : lab.parts()) {
             Path file = kit.rootOf(lab)
@@ -68,10 +68,11 @@ final class ImplementationsReview {
             folders.forEach(folder -> flaws.addAll(flawsOf(folder)));
             count += folders.size();
         }
-        String promise = "variants and trivial classes " + LabStandard.of(lab).demandOnClasses();
+        String requirement =
+                "variants and trivial classes " + LabStandard.of(lab).demandOnClasses();
         return count == 0 && flaws.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Finding.of(promise, count + " classes", flaws));
+                : Optional.of(Finding.of(requirement, count + " classes", flaws));
     }
 
     private List<Flaw> flawsOf(Path folder) {

@@ -55,9 +55,9 @@ record ImportedStandard(Lab lab) implements LabStandard {
                 .blaming(folder, "take code out of it, or raise the pass mark");
     }
 
-    /** Only the imports of earlier releases have copied the points into the instructions. */
+    /** Only labs that an earlier release imported have instructions with points to compare. */
     @Override
-    public List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks) {
+    public List<Finding> reviewTexts(KitFolder kit, Optional<CheckCatalogue> checks) {
         List<Finding> findings = new ArrayList<>();
         if (Files.isDirectory(kit.instructions(lab))) {
             findings.add(InstructionsReview.reviewPoints(kit, lab));
@@ -69,7 +69,7 @@ record ImportedStandard(Lab lab) implements LabStandard {
     }
 
     @Override
-    public Optional<Finding> crossing(ImplementationsReview classes) {
+    public Optional<Finding> reviewTransferableTypes(ImplementationsReview classes) {
         return Optional.empty();
     }
 
@@ -89,7 +89,7 @@ record ImportedStandard(Lab lab) implements LabStandard {
     }
 
     @Override
-    public void extras(
+    public void reviewExtras(
             Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress) {
         long withoutHints = checks.checks().stream()
                 .filter(check -> !check.hidden() && check.hints().isEmpty())

@@ -33,13 +33,13 @@ import java.util.stream.Stream;
 /** Checks for {@code kit verify} that a lab's README.md or BONUS.md fits lab.yaml, the checks and the interface. */
 final class InstructionsReview {
 
-    private static final String PROMISE = "the instructions fit lab.yaml";
+    private static final String REQUIREMENT = "the instructions fit lab.yaml";
     private static final Pattern RULE = Pattern.compile("(?m)^- <a id=\"\\w+\"></a>\\*\\*\\w+\\*\\*(?= )");
     private static final Pattern RULE_LINK = Pattern.compile("\\[([A-Z]\\d+)\\]\\(#([a-z]\\d+)\\)");
     private static final Pattern FILE_LINK = Pattern.compile("\\]\\(([\\w./-]+)(#[^)]*)?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^### Task B?\\d+: \\w+ \\(\\d+ points\\)$");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| B?\\d+ \\| `\\w+` \\| \\w+ \\| \\d+ \\|");
-    private static final Pattern COUNTING = Pattern.compile("Rules\\s+that\\s+count:([^.]*)\\.");
+    private static final Pattern RULES_THAT_COUNT = Pattern.compile("Rules\\s+that\\s+count:([^.]*)\\.");
     private static final Pattern PASS_MARK = Pattern.compile("To\\s+pass,\\s+you\\s+need\\s+(\\d+)\\s+points");
     private static final Pattern HOURS =
             Pattern.compile("plan (?:\\d+ to )?(\\d+) hours? to pass, and (?:\\d+ to )?(\\d+) hours? for 100 points"
@@ -55,7 +55,7 @@ final class InstructionsReview {
         this.kit = kit;
         this.lab = lab;
         this.part = part;
-        this.page = LabFileText.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
+        this.page = LabFileText.read(kit.instructions(lab).resolve(isMainPart() ? "README.md" : "BONUS.md"));
     }
 
     /** @param checks empty if the checks cannot be listed; the rules of the tasks are then not compared */
@@ -63,7 +63,7 @@ final class InstructionsReview {
         List<Flaw> flaws = lab.parts().stream()
                 .flatMap(part -> new InstructionsReview(kit, lab, part).flaws(checks).stream())
                 .toList();
-        return Finding.of(PROMISE, lab.items().size() + " tasks", flaws);
+        return Finding.of(REQUIREMENT, lab.items().size() + " tasks", flaws);
     }
 
     /** Compares only the table of tasks and the pass mark. */
@@ -71,10 +71,10 @@ final class InstructionsReview {
         InstructionsReview review = new InstructionsReview(kit, lab, lab.exercise());
         review.requireLines(ROW, lab.items(), InstructionsReview::row);
         review.requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
-        return Finding.of(PROMISE, lab.items().size() + " tasks", review.flaws);
+        return Finding.of(REQUIREMENT, lab.items().size() + " tasks", review.flaws);
     }
 
-    private boolean isExercise() {
+    private boolean isMainPart() {
         return part.equals(lab.exercise());
     }
 
@@ -90,7 +90,7 @@ final class InstructionsReview {
         part.items().forEach(item -> reviewTask(item, checks.map(all -> rulesOf(item, all))));
         reviewLinks();
         reviewNames();
-        if (isExercise()) {
+        if (isMainPart()) {
             requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
             requireNumbers(HOURS, "the hours", lab.hours().pass(), lab.hours().all());
             reviewGuarantees();
@@ -111,8 +111,8 @@ final class InstructionsReview {
     }
 
     /** The page's lines that match {@code kind} must be those that lab.yaml implies, in the same order. */
-    private <T> void requireLines(Pattern kind, List<T> ofCard, Function<T, String> line) {
-        List<String> expected = ofCard.stream().map(line).toList();
+    private <T> void requireLines(Pattern kind, List<T> fromLabYaml, Function<T, String> line) {
+        List<String> expected = fromLabYaml.stream().map(line).toList();
         List<MatchResult> found = page.matches(kind);
         List<String> texts = found.stream().map(MatchResult::group).toList();
         if (texts.containsAll(expected) && texts.size() == expected.size() && !texts.equals(expected)) {
@@ -120,11 +120,11 @@ final class InstructionsReview {
             flaws.add(page.flawAt(
                     found.get(first).start(), "in the order of lab.yaml, this is next: " + expected.get(first)));
         }
-        requireLinesInAnyOrder(kind, ofCard, line);
+        requireLinesInAnyOrder(kind, fromLabYaml, line);
     }
 
-    private <T> void requireLinesInAnyOrder(Pattern kind, List<T> ofCard, Function<T, String> line) {
-        List<String> expected = ofCard.stream().map(line).toList();
+    private <T> void requireLinesInAnyOrder(Pattern kind, List<T> fromLabYaml, Function<T, String> line) {
+        List<String> expected = fromLabYaml.stream().map(line).toList();
         List<MatchResult> found = page.matches(kind);
         Deque<String> missing = new ArrayDeque<>(expected);
         found.forEach(one -> missing.remove(one.group()));
@@ -163,7 +163,8 @@ final class InstructionsReview {
             if (!task.group().contains("```\n")) {
                 flaws.add(page.flawAt(task.start(), "this task needs an example in a code block"));
             }
-            List<MatchResult> lists = COUNTING.matcher(task.group()).results().toList();
+            List<MatchResult> lists =
+                    RULES_THAT_COUNT.matcher(task.group()).results().toList();
             if (lists.size() == 1) {
                 rules.ifPresent(ids -> requireRules(
                         ids, lists.get(0).group(1), task.start() + lists.get(0).start()));
@@ -217,7 +218,7 @@ final class InstructionsReview {
                 .isEmpty()) {
             flaws.add(page.flaw("it does not name the class " + part.className()));
         }
-        Stream.of(isExercise() ? part.type().getMethods() : part.type().getDeclaredMethods())
+        Stream.of(isMainPart() ? part.type().getMethods() : part.type().getDeclaredMethods())
                 .map(Method::getName)
                 .distinct()
                 .sorted()

@@ -53,7 +53,7 @@ record LabFileText(Path path, String text) {
         return new Flaw(path, lineAt(index), what);
     }
 
-    /** @param landmarks texts to find one after another; the flaw is at the last one found before a miss */
+    /** A flaw at the last landmark found. Each text is searched for after the one before, until one is missing. */
     Flaw flaw(String what, String... landmarks) {
         int index = -1;
         for (String landmark : landmarks) {

@@ -21,12 +21,9 @@ public final class LabReview {
     private final LabStandard standard;
     private final Consumer<Finding> listener;
     private final Consumer<String> progress;
-    private boolean kept = true;
+    private boolean passed = true;
 
-    /**
-     * @param listener told about each finding as it is made
-     * @param progress told what is being done, in a few words
-     */
+    /** {@code listener} gets each finding as it is made, and {@code progress} a few words on the current step. */
     public LabReview(Equipment equipment, Lab lab, Consumer<Finding> listener, Consumer<String> progress) {
         this.equipment = equipment;
         this.kit = equipment.kit();
@@ -39,42 +36,43 @@ public final class LabReview {
     /** Runs all reviews, and returns whether the lab passes them. */
     public boolean run(int seeds) {
         Optional<CheckCatalogue> checks = checks();
-        checks.ifPresent(all -> tell(LabYamlReview.review(kit, all)));
-        standard.texts(kit, checks).forEach(this::tell);
+        checks.ifPresent(all -> report(LabYamlReview.review(kit, all)));
+        standard.reviewTexts(kit, checks).forEach(this::report);
         ImplementationsReview classes = new ImplementationsReview(equipment.subjects(), lab);
-        boolean crosses = standard.crossing(classes).map(this::tell).orElse(true);
-        boolean compiles = tell(classes.starterAndReference());
-        boolean samplesCompile = classes.samples().map(this::tell).orElse(true);
+        boolean typesFit =
+                standard.reviewTransferableTypes(classes).map(this::report).orElse(true);
+        boolean compiles = report(classes.starterAndReference());
+        boolean samplesCompile = classes.samples().map(this::report).orElse(true);
         boolean mutantsApply =
-                compiles && tell(new MutantsReview(equipment.subjects(), lab).review(equipment.mutants(), progress));
-        if (checks.isEmpty() || !samplesCompile || !mutantsApply || !crosses || !runsInSandbox(checks.get())) {
-            return stop();
+                compiles && report(new MutantsReview(equipment.subjects(), lab).review(equipment.mutants(), progress));
+        if (checks.isEmpty() || !samplesCompile || !mutantsApply || !typesFit || !runsInSandbox(checks.get())) {
+            return reportUngradable();
         }
-        verification(checks.get(), seeds).run(this::tell, progress);
-        standard.extras(equipment, checks.get(), this::tell, progress);
-        return kept;
+        verification(checks.get(), seeds).run(this::report, progress);
+        standard.reviewExtras(equipment, checks.get(), this::report, progress);
+        return passed;
     }
 
     /** As {@link #run}, but only what shows that the kit works on this machine. */
     public boolean runQuickly(int seeds) {
         Optional<CheckCatalogue> checks = checks();
         ImplementationsReview classes = new ImplementationsReview(equipment.subjects(), lab);
-        boolean crosses = standard.crossing(classes)
-                .map(found -> found.kept() || tell(found))
+        boolean typesFit = standard.reviewTransferableTypes(classes)
+                .map(found -> found.kept() || report(found))
                 .orElse(true);
-        if (!crosses || !tell(classes.starterAndReference()) || checks.isEmpty() || !runsInSandbox(checks.get())) {
-            return stop();
+        if (!typesFit || !report(classes.starterAndReference()) || checks.isEmpty() || !runsInSandbox(checks.get())) {
+            return reportUngradable();
         }
-        verification(checks.get(), seeds).runQuickly(this::tell, progress);
-        return kept;
+        verification(checks.get(), seeds).runQuickly(this::report, progress);
+        return passed;
     }
 
     private boolean runsInSandbox(CheckCatalogue checks) {
-        return standard.sandbox(equipment, checks).map(this::tell).orElse(true);
+        return standard.sandbox(equipment, checks).map(this::report).orElse(true);
     }
 
     private Optional<CheckCatalogue> checks() {
-        return tell(CheckClassesReview.review(kit, lab))
+        return report(CheckClassesReview.review(kit, lab))
                 ? Optional.of(equipment.checks().apply(lab))
                 : Optional.empty();
     }
@@ -84,13 +82,13 @@ public final class LabReview {
                 equipment.subjects(), KnownMutants.of(lab, equipment.mutants().get()), checks, seeds);
     }
 
-    private boolean stop() {
-        return tell(new Finding("the lab can be graded", false, "fix the problems above; the rest was not examined"));
+    private boolean reportUngradable() {
+        return report(new Finding("the lab can be graded", false, "fix the problems above; the rest was not examined"));
     }
 
-    private boolean tell(Finding finding) {
+    private boolean report(Finding finding) {
         listener.accept(finding);
-        kept &= finding.kept();
+        passed &= finding.kept();
         return finding.kept();
     }
 }

@@ -22,7 +22,7 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
     /** Returns the problem, or empty if rules, hints, mutants and variants are optional for this lab. */
     <T> Optional<T> unlessOptional(T problem);
 
-    /** What is wrong with a task that has so many visible and hidden classes of checks. */
+    /** What is wrong with the task, given its numbers of visible and hidden classes of checks. */
     Optional<String> problemOfTask(Item task, long shown, long hidden);
 
     /** The words that complete "starter and reference ..." in a finding, such as "compile". */
@@ -31,18 +31,18 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
     /** The name of the type that the checks call. */
     String calledType();
 
-    /** Reviews the grade of the starter in that folder. */
     Finding starter(GradeReport report, Path folder);
 
     /** Reviews what learners read. The checks are empty if they cannot be listed. */
-    List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks);
+    List<Finding> reviewTexts(KitFolder kit, Optional<CheckCatalogue> checks);
 
-    /** Reviews the interface through which checks call a submission, if the lab has one. */
-    Optional<Finding> crossing(ImplementationsReview classes);
+    /** Checks that the types of the lab's interface can be sent to the sandbox; empty if it has no interface. */
+    Optional<Finding> reviewTransferableTypes(ImplementationsReview classes);
 
     /** Runs the reference together with its checks in the sandbox, if the checks run there. */
     Optional<Finding> sandbox(Equipment equipment, CheckCatalogue checks);
 
     /** Runs the last reviews, which need a lab that can be graded, or gives advice on optional parts. */
-    void extras(Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress);
+    void reviewExtras(
+            Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress);
 }

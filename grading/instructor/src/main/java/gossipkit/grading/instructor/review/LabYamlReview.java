@@ -71,12 +71,12 @@ final class LabYamlReview {
             flaws.add(card.flaw("the tasks have " + part.points() + " points, not " + POINTS, section, " items:"));
         }
         for (Item item : part.items()) {
-            boolean namesOne = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));
-            if (namesOne
+            boolean hasEssential = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));
+            if (hasEssential
                     && checks.of(item).stream()
                             .noneMatch(check -> lab.essential().contains(check.id()))) {
                 String what = "the task " + item.id() + " has no such check. It has " + namesOfChecks(item);
-                flaws.add(card.flaw(what, key(item), " essential:"));
+                flaws.add(card.flaw(what, yamlKeyOf(item), " essential:"));
             }
         }
         for (Rule rule : part.rules()) {
@@ -84,16 +84,16 @@ final class LabYamlReview {
                 flaws.add(card.flaw("no check names the rule " + rule.id(), section, " " + rule.id() + ":"));
             }
         }
-        List<CheckInfo> deciding = Stream.concat(
+        List<CheckInfo> markedChecks = Stream.concat(
                         part.items().stream().flatMap(item -> checks.of(item).stream()),
                         checks.guarantees().stream().filter(check -> part.equals(lab.exercise())))
                 .toList();
-        deciding = deciding.stream().filter(CheckInfo::isMarkedProperty).toList();
-        double falseAlarm = deciding.stream()
+        markedChecks = markedChecks.stream().filter(CheckInfo::isMarkedProperty).toList();
+        double falseAlarm = markedChecks.stream()
                 .mapToDouble(check -> falseAlarmInAGrade(check.method()))
                 .sum();
         if (falseAlarm >= FALSE_ALARM_MAX) {
-            deciding.stream()
+            markedChecks.stream()
                     .map(CheckInfo::method)
                     .max(Comparator.comparingDouble(method -> tries(method) * falseAlarm(method)))
                     .ifPresent(worst -> flaws.add(CheckClassesReview.flawIn(
@@ -105,9 +105,12 @@ final class LabYamlReview {
     }
 
     private String namesOfChecks(Item item) {
-        return checks.of(item).stream().map(check -> name(check.id())).collect(Collectors.joining(", "));
+        return checks.of(item).stream()
+                .map(check -> nameWithoutTask(check.id()))
+                .collect(Collectors.joining(", "));
     }
 
+    /** The chance that the check fails correct code in one grade. Also adds a flaw for invalid settings. */
     private double falseAlarmInAGrade(Method check) {
         if (tries(check) < 1 && falseAlarm(check) > 0) {
             flaws.add(CheckClassesReview.flawIn(kit, check, "say how often it runs: @Property(tries = ...)"));
@@ -118,7 +121,7 @@ final class LabYamlReview {
         return tries(check) * falseAlarm(check);
     }
 
-    /** An example is a property with one try. */
+    /** A jqwik {@code @Example} counts as a property with one try. */
     private static int tries(Method check) {
         return AnnotationSupport.findAnnotation(check, Property.class)
                 .orElseThrow()
@@ -135,10 +138,10 @@ final class LabYamlReview {
                 problemOfOwnHints(check)
                         .flatMap(LabStandard.of(lab)::unlessOptional)
                         .ifPresent(what -> flaws.add(card.flaw(
-                                name(check.id()) + " " + what,
-                                key(check.item()),
+                                nameWithoutTask(check.id()) + " " + what,
+                                yamlKeyOf(check.item()),
                                 " hints:",
-                                " " + name(check.id()) + ":")));
+                                " " + nameWithoutTask(check.id()) + ":")));
             }
         }
         for (String id : lab.hints().keySet()) {
@@ -146,7 +149,7 @@ final class LabYamlReview {
                     lab.guarantees().stream().map(Guarantee::checkAtScale).anyMatch(id::equals);
             if (checks.check(id).isEmpty() && !optional) {
                 String item = id.substring(0, id.indexOf('.'));
-                flaws.add(card.flaw("there is no check " + id, " " + item + ":\n", " " + name(id) + ":"));
+                flaws.add(card.flaw("there is no check " + id, " " + item + ":\n", " " + nameWithoutTask(id) + ":"));
             }
         }
     }
@@ -191,9 +194,9 @@ final class LabYamlReview {
 
     /** A check's own hints cannot know which clause failed, so they must ask a question and name the rule. */
     private static Optional<String> problemOfHints(List<String> hints) {
-        Optional<String> ofOne = problemOfEachHint(hints);
-        if (ofOne.isPresent()) {
-            return ofOne;
+        Optional<String> basicProblem = problemOfEachHint(hints);
+        if (basicProblem.isPresent()) {
+            return basicProblem;
         }
         if (!hints.get(0).contains("?")) {
             return Optional.of("needs a question as its first hint");
@@ -222,7 +225,7 @@ final class LabYamlReview {
                             card.flaw("none of its guarantees has the check " + id + ", so that does not run")));
         }
         for (Guarantee guarantee : lab.guarantees()) {
-            String name = name(guarantee.check());
+            String name = nameWithoutTask(guarantee.check());
             problemOfHints(lab.hints().get(guarantee.check()))
                     .ifPresent(what -> flaws.add(card.flaw(name + " " + what, "\nguarantees:", " " + name + ":")));
         }
@@ -236,29 +239,28 @@ final class LabYamlReview {
         }
         for (ClassicMistake mistake : lab.classicMistakes()) {
             String key = mistake.marked() ? " symptomIn:" : " checks:";
-            Consumer<String> blame =
+            Consumer<String> addFlaw =
                     what -> flaws.add(card.flaw(what, "\nclassicMistakes:", " " + mistake.letter() + ":", key));
             if (mistake.checks().isEmpty()) {
-                blame.accept("name a check that finds this mistake");
+                addFlaw.accept("name a check that finds this mistake");
             }
             for (String id : mistake.checks()) {
                 Optional<CheckInfo> check = checks.check(id);
                 if (check.isEmpty()) {
-                    blame.accept("there is no check " + id);
+                    addFlaw.accept("there is no check " + id);
                 } else if (!check.get().rules().contains(mistake.rule())) {
-                    blame.accept(
+                    addFlaw.accept(
                             id + " does not check the rule " + mistake.rule().id());
                 }
             }
         }
     }
 
-    private static String key(Item item) {
+    private static String yamlKeyOf(Item item) {
         return " " + item.id() + ":\n";
     }
 
-    /** A check's id without its task. */
-    private static String name(String id) {
+    private static String nameWithoutTask(String id) {
         return id.substring(id.indexOf('.') + 1);
     }
 }

@@ -27,7 +27,7 @@ final class MutantKillReview {
     private final Grader grader;
     private final long firstSeed;
     private final int seeds;
-    private final Set<ClassicMistake> noticed = new HashSet<>();
+    private final Set<ClassicMistake> reportedMistakes = new HashSet<>();
 
     MutantKillReview(Subjects subjects, Grader grader, long firstSeed, int seeds) {
         this.subjects = subjects;
@@ -37,18 +37,18 @@ final class MutantKillReview {
         this.seeds = seeds;
     }
 
-    Finding killed(List<KnownMutant> some, String which, Consumer<String> doing) {
+    Finding killed(List<KnownMutant> mutants, String description, Consumer<String> progress) {
         List<String> wrong = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
-        for (KnownMutant mutant : some) {
-            doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
+        for (KnownMutant mutant : mutants) {
+            progress.accept("mutant " + (mutants.indexOf(mutant) + 1) + " of " + mutants.size());
             flawOf(mutant).ifPresent(flaw -> {
                 wrong.add(mutant.id() + " (" + flaw + ")");
                 flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another task"));
             });
         }
-        String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
-        return new Finding(which + " is killed by the task that it declares", wrong.isEmpty(), detail, flaws);
+        String detail = wrong.isEmpty() ? mutants.size() + " of " + mutants.size() : "not " + String.join(", ", wrong);
+        return new Finding(description + " is killed by the task that it declares", wrong.isEmpty(), detail, flaws);
     }
 
     private Optional<String> flawOf(KnownMutant mutant) {
@@ -57,7 +57,7 @@ final class MutantKillReview {
         if (mutant.bonus() && changesTheBase(sources) && failsOutsideTheBonus(loaded)) {
             return Optional.of("it also fails outside the bonus");
         }
-        return survivingSeed(mutant, loaded).map(seed -> "it passes " + mutant.declared() + " with seed " + seed);
+        return firstSurvivingSeed(mutant, loaded).map(seed -> "it passes " + mutant.declared() + " with seed " + seed);
     }
 
     private boolean changesTheBase(SubjectSources mutant) {
@@ -70,13 +70,12 @@ final class MutantKillReview {
         return !grader.grade(base, firstSeed, Optional.empty()).failures().isEmpty();
     }
 
-    /** Returns the first seed with which the mutant passes its task. */
-    private Optional<Long> survivingSeed(KnownMutant mutant, LoadedSubject subject) {
+    private Optional<Long> firstSurvivingSeed(KnownMutant mutant, LoadedSubject subject) {
         Optional<Item> item = lab.item(mutant.declared());
         List<CheckInfo> candidates =
                 new ArrayList<>(item.map(grader.catalogue()::of).orElse(List.of()));
         if (mayShowAnotherClassicMistake(candidates)) {
-            noticed.addAll(grader.grade(subject, firstSeed, item).classicMistakes());
+            reportedMistakes.addAll(grader.grade(subject, firstSeed, item).classicMistakes());
         }
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             Optional<CheckInfo> killer = grader.firstKiller(subject, seed, candidates);
@@ -92,20 +91,20 @@ final class MutantKillReview {
 
     private boolean mayShowAnotherClassicMistake(List<CheckInfo> candidates) {
         return lab.classicMistakes().stream()
-                .filter(mistake -> !noticed.contains(mistake))
+                .filter(mistake -> !reportedMistakes.contains(mistake))
                 .anyMatch(mistake -> candidates.stream().map(CheckInfo::id).anyMatch(mistake.checks()::contains));
     }
 
     /** Checks that each classic mistake was reported for some mutant. Call {@link #killed} first. */
     Finding classicMistakes() {
-        List<String> unmade = lab.classicMistakes().stream()
-                .filter(mistake -> !noticed.contains(mistake))
+        List<String> unreported = lab.classicMistakes().stream()
+                .filter(mistake -> !reportedMistakes.contains(mistake))
                 .map(ClassicMistake::toString)
                 .toList();
-        String detail = unmade.isEmpty()
+        String detail = unreported.isEmpty()
                 ? lab.classicMistakes().size() + " of " + lab.classicMistakes().size()
-                : "no mutant makes " + String.join(", ", unmade);
-        return new Finding("each classic mistake is noticed, and nobody passes with it", unmade.isEmpty(), detail)
+                : "no mutant makes " + String.join(", ", unreported);
+        return new Finding("each classic mistake is noticed, and nobody passes with it", unreported.isEmpty(), detail)
                 .blaming(subjects.kit().card(lab), "each classic mistake needs a mutant that fails its checks");
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Checks for {@code kit verify} that each mutant names a known rule and task, and applies to the reference. */
 final class MutantsReview {
 
-    private static final String PROMISE = "each mutant applies to the reference";
+    private static final String REQUIREMENT = "each mutant applies to the reference";
 
     private final Subjects subjects;
     private final KitFolder kit;
@@ -35,13 +35,12 @@ final class MutantsReview {
         this.lab = lab;
     }
 
-    /** @param catalogue lists the mutants of all labs */
-    Finding review(Supplier<List<KnownMutant>> catalogue, Consumer<String> doing) {
+    Finding review(Supplier<List<KnownMutant>> mutantsOfAllLabs, Consumer<String> progress) {
         List<KnownMutant> all;
         try {
-            all = catalogue.get();
+            all = mutantsOfAllLabs.get();
         } catch (UsageError unreadable) {
-            return Finding.of(PROMISE, "", Flaw.of(kit.diffs(lab).getParent(), List.of(unreadable.error())));
+            return Finding.of(REQUIREMENT, "", Flaw.of(kit.diffs(lab).getParent(), List.of(unreadable.error())));
         }
         List<KnownMutant> mutants = KnownMutants.of(lab, all);
         List<Flaw> flaws = new ArrayList<>();
@@ -52,12 +51,12 @@ final class MutantsReview {
                     .ifPresent(flaws::add);
         }
         for (KnownMutant mutant : mutants) {
-            doing.accept(mutant.argument());
+            progress.accept(mutant.argument());
             LabFileText diff = LabFileText.read(kit.diff(mutant));
             flaws.addAll(flawsOfHeader(mutant, diff, all));
             problemOfCode(mutant).ifPresent(what -> flaws.add(diff.flaw(what, "\n@@")));
         }
-        return Finding.of(PROMISE, mutants.size() + " mutants", flaws);
+        return Finding.of(REQUIREMENT, mutants.size() + " mutants", flaws);
     }
 
     private List<Flaw> flawsOfHeader(KnownMutant mutant, LabFileText diff, List<KnownMutant> all) {

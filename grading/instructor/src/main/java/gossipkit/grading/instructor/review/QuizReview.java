@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /** Checks for {@code kit verify} that a quiz's questions, answer key and blank answer sheet fit each other. */
 final class QuizReview {
 
-    private static final String PROMISE = "the quiz fits its answers";
+    private static final String REQUIREMENT = "the quiz fits its answers";
     private static final int QUESTIONS_MIN = 5;
     private static final Set<String> LETTERS = Set.of("a", "b", "c", "d");
     private static final int PERCENT = 100;
@@ -39,14 +39,14 @@ final class QuizReview {
     static Finding review(KitFolder kit, Lab lab) {
         QuizFiles quiz = new QuizFiles(kit, lab);
         if (!quiz.exists()) {
-            return Finding.of(PROMISE, LabReview.NONE, List.of());
+            return Finding.of(REQUIREMENT, LabReview.NONE, List.of());
         }
         QuizReview review = new QuizReview(quiz);
         Optional<List<Question>> questions = review.read(quiz.page(), () -> QuizPage.read(quiz.page()));
         questions.ifPresent(review::reviewQuestions);
         questions.ifPresent(review::reviewKey);
         questions.ifPresent(review::reviewSheet);
-        return Finding.of(PROMISE, questions.map(List::size).orElse(0) + " questions", review.flaws);
+        return Finding.of(REQUIREMENT, questions.map(List::size).orElse(0) + " questions", review.flaws);
     }
 
     private <T> Optional<T> read(Path file, Supplier<T> reader) {

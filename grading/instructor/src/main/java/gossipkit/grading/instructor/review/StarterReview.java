@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class StarterReview {
 
     private static final Pattern TODO = Pattern.compile("// " + StarterTodo.MARK + ": ");
-    private static final Pattern THROWN = Pattern.compile("\"" + StarterTodo.MARK + ": (\\w+)\"");
+    private static final Pattern PLACEHOLDER_MESSAGE = Pattern.compile("\"" + StarterTodo.MARK + ": (\\w+)\"");
     private static final Pattern METHOD = Pattern.compile("(?s)@Override\\s+public [^(]*?(\\w+)\\(.*?\n    }\n");
 
     private StarterReview() {}
@@ -38,8 +38,9 @@ final class StarterReview {
         List<Flaw> flaws = new ArrayList<>();
         List<String> tasks = part.items().stream().map(Item::task).toList();
         for (Item item : part.items()) {
-            if (!starter.text().contains(comment(item.task()))) {
-                flaws.add(starter.flaw("the task " + item.id() + " needs a comment " + comment(item.task()) + "..."));
+            if (!starter.text().contains(todoComment(item.task()))) {
+                flaws.add(
+                        starter.flaw("the task " + item.id() + " needs a comment " + todoComment(item.task()) + "..."));
             }
         }
         for (MatchResult todo : starter.matches(TODO)) {
@@ -48,7 +49,8 @@ final class StarterReview {
             }
         }
         for (MatchResult method : starter.matches(METHOD)) {
-            THROWN.matcher(method.group())
+            PLACEHOLDER_MESSAGE
+                    .matcher(method.group())
                     .results()
                     .forEach(thrown -> problemOf(method, thrown)
                             .ifPresent(what -> flaws.add(starter.flawAt(method.start() + thrown.start(), what))));
@@ -61,12 +63,12 @@ final class StarterReview {
         if (!thrown.group(2).equals(method.group(1))) {
             return Optional.of("name this method: \"TODO " + task + ": " + method.group(1) + "\"");
         }
-        return method.group().contains(comment(task))
+        return method.group().contains(todoComment(task))
                 ? Optional.empty()
-                : Optional.of("this method needs a comment " + comment(task) + "...");
+                : Optional.of("this method needs a comment " + todoComment(task) + "...");
     }
 
-    private static String comment(String task) {
+    private static String todoComment(String task) {
         return "// " + StarterTodo.markOf(task) + ": ";
     }
 }

@@ -50,16 +50,16 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
 
     /** The text that an import prints last: the grade of the teacher's tests, and advice on the pass mark. */
     public String text() {
-        long bare = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
-        String advice = bare == 100
+        long bareCallPoints = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
+        String advice = bareCallPoints == 100
                 ? "Write mutants that give wrong results."
-                : "The passMark in lab.yaml is " + lab.passMark() + ". A good one is " + (100 + bare + 1) / 2
+                : "The passMark in lab.yaml is " + lab.passMark() + ". A good one is " + (100 + bareCallPoints + 1) / 2
                         + " or more.";
         // A learner's test may need what fails here, such as a private data file.
         String faults =
                 grade().reasons().stream().map("\n  scores nothing: "::concat).collect(Collectors.joining());
         return warning().orElse("Your own tests get 100 as a submission." + faults)
-                + "\nBare calls with one weak assertion earn an estimated " + bare
+                + "\nBare calls with one weak assertion earn an estimated " + bareCallPoints
                 + " points, from mutants that throw, loop or return null.\n" + advice;
     }
 

@@ -36,13 +36,13 @@ import javax.tools.ToolProvider;
 /** Compiles and runs a lab's own JUnit tests and its instructions' examples for {@code kit verify}, without Maven. */
 final class UnitTestsReview {
 
-    private static final String PROMISE = "the worked examples and the lab's unit tests pass";
+    private static final String REQUIREMENT = "the worked examples and the lab's unit tests pass";
     private static final int MESSAGE_CHARS_MAX = 300;
 
     private final KitFolder kit;
     private final Lab lab;
     private final Path work;
-    /** The file to blame for each source: itself, or the page that it was made of. */
+    /** The file that a flaw names for each source: the source itself, or the page that it was generated from. */
     private final Map<Path, Path> origins = new TreeMap<>();
 
     private final List<Flaw> flaws = new ArrayList<>();
@@ -72,12 +72,12 @@ final class UnitTestsReview {
             origins.put(Files.writeString(work.resolve(WorkedExamples.CLASS + ".java"), examples.get()), page.path());
         }
         if (origins.isEmpty()) {
-            return Finding.of(PROMISE, LabReview.NONE, List.of());
+            return Finding.of(REQUIREMENT, LabReview.NONE, List.of());
         }
         addSources("solution/src/main/java/gossipkit/solution/");
         Path classes = Files.createDirectory(work.resolve("classes"));
         long passed = compile(classes) ? run(classes) : 0;
-        return Finding.of(PROMISE, passed + " tests", flaws);
+        return Finding.of(REQUIREMENT, passed + " tests", flaws);
     }
 
     private void addSources(String parent) {
@@ -104,7 +104,7 @@ final class UnitTestsReview {
                     .call();
             errors.getDiagnostics().stream()
                     .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-                    .forEach(error -> blame(
+                    .forEach(error -> addFlaw(
                             error.getSource() == null ? kit.solution(lab) : files.asPath(error.getSource()),
                             (int) error.getLineNumber(),
                             error.getMessage(Locale.ENGLISH).replaceFirst("(?s)\\s+location: .*", "")));
@@ -127,7 +127,7 @@ final class UnitTestsReview {
             throw new IOException(run.output().lines().findFirst().orElse("their process ended early"));
         }
         UnitTestProcess.Results found = WireText.read(Files.readString(results), UnitTestProcess.Results.class);
-        found.failures().forEach(failure -> blame(sourceOf(failure.className()), failure.line(), failure.message()));
+        found.failures().forEach(failure -> addFlaw(sourceOf(failure.className()), failure.line(), failure.message()));
         return found.passed();
     }
 
@@ -145,7 +145,7 @@ final class UnitTestsReview {
                 .orElse(kit.solution(lab));
     }
 
-    private void blame(Path source, int line, String message) {
+    private void addFlaw(Path source, int line, String message) {
         String text = Harmless.part(message.strip().replaceAll("\\s+", " "), MESSAGE_CHARS_MAX);
         flaws.add(new Flaw(origins.getOrDefault(source, source), Math.max(0, line), text));
     }

@@ -32,19 +32,21 @@ final class WorkedExamples {
         source.append(" class " + CLASS + " {");
         int line = 1;
         for (MatchResult block : blocks) {
-            int fence = page.lineAt(block.start());
-            source.append("\n".repeat(fence - line));
-            source.append("@org.junit.jupiter.api.Test void line").append(fence).append("() throws Exception {\n");
+            int fenceLine = page.lineAt(block.start());
+            source.append("\n".repeat(fenceLine - line));
+            source.append("@org.junit.jupiter.api.Test void line")
+                    .append(fenceLine)
+                    .append("() throws Exception {\n");
             block.group(1)
                     .lines()
-                    .forEach(code -> source.append(statement(code)).append('\n'));
+                    .forEach(code -> source.append(withAssertion(code)).append('\n'));
             source.append('}');
             line = page.lineAt(block.end(1));
         }
         return Optional.of(source.append('}').toString());
     }
 
-    private static String statement(String code) {
+    private static String withAssertion(String code) {
         Matcher expectation = EXPECTATION.matcher(code);
         if (!expectation.matches()) {
             return code;

@@ -38,15 +38,15 @@ record WrittenStandard(Lab lab) implements LabStandard {
 
     @Override
     public Finding starter(GradeReport report, Path folder) {
-        String promise = "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : "");
-        boolean kept = Verification.isNothing(report, List.of());
+        String requirement = "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : "");
+        boolean scoresNothing = Verification.isNothing(report, List.of());
         Path file = folder.resolve(lab.exercise().file());
-        return new Finding(promise, kept, kept ? "no check passes" : Soak.told(report))
+        return new Finding(requirement, scoresNothing, scoresNothing ? "no check passes" : Soak.told(report))
                 .blaming(file, "each method must throw, and each check must call one");
     }
 
     @Override
-    public List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks) {
+    public List<Finding> reviewTexts(KitFolder kit, Optional<CheckCatalogue> checks) {
         return List.of(
                 InstructionsReview.review(kit, lab, checks),
                 StarterReview.review(kit, lab),
@@ -54,8 +54,8 @@ record WrittenStandard(Lab lab) implements LabStandard {
     }
 
     @Override
-    public Optional<Finding> crossing(ImplementationsReview classes) {
-        return Optional.of(classes.crossing());
+    public Optional<Finding> reviewTransferableTypes(ImplementationsReview classes) {
+        return Optional.of(classes.reviewTransferableTypes());
     }
 
     @Override
@@ -64,7 +64,7 @@ record WrittenStandard(Lab lab) implements LabStandard {
     }
 
     @Override
-    public void extras(
+    public void reviewExtras(
             Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress) {
         progress.accept("the unit tests");
         listener.accept(UnitTestsReview.review(equipment.kit(), lab));

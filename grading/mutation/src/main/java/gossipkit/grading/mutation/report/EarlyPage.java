@@ -7,11 +7,7 @@ import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A placeholder page with the scores, shown until the kill matrix of the mutation report is complete.
- *
- * @param findings the lines printed so far for each lab, the score first
- */
+/** A placeholder page with each lab's score and findings so far, shown until the kill matrix is complete. */
 public record EarlyPage(Map<Lab, List<String>> findings) {
 
     public static final String NOTICE = "This report is incomplete: it has scores, but no kill matrix yet."

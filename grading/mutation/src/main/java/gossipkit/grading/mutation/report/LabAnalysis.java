@@ -33,21 +33,20 @@ public final class LabAnalysis {
     private final KitFolder kit;
     private final SubjectSources reference;
     private final Lab lab;
-    private final List<KnownMutant> known;
+    private final List<KnownMutant> mutants;
     private final MutantRun run;
-    private final IncrementalMatrix kills;
-    private ResultWithOrigin<GradeReport> grade;
+    private final IncrementalMatrix killMatrix;
+    private ResultWithOrigin<GradeReport> referenceGrade;
 
     private record ResultWithOrigin<T>(T result, ResultOrigin origin) {}
 
-    /** @param known the mutants of that reference */
-    public LabAnalysis(KitFolder kit, SubjectSources reference, List<KnownMutant> known, MutantRun run) {
+    public LabAnalysis(KitFolder kit, SubjectSources reference, List<KnownMutant> mutants, MutantRun run) {
         this.kit = kit;
         this.reference = reference;
         this.lab = reference.lab();
-        this.known = known;
+        this.mutants = mutants;
         this.run = run;
-        this.kills = new IncrementalMatrix(kit, run, known);
+        this.killMatrix = new IncrementalMatrix(kit, run, mutants);
     }
 
     public Lab lab() {
@@ -62,21 +61,21 @@ public final class LabAnalysis {
     public WrittenScore score(Progress progress) {
         List<MutantResult> decided = List.of();
         try {
-            decided = kills.decide(this::gradeReference, progress);
+            decided = killMatrix.decide(this::gradeReference, progress);
         } catch (GraderFault fault) {
             // Ignore the fault only if the reference fails a check too. The result then names that check instead of
             // giving a score.
-            if (grade == null || hasScore()) {
+            if (referenceGrade == null || hasScore()) {
                 throw fault;
             }
         }
-        return new WrittenScore(run.matrix(grade.result(), decided));
+        return new WrittenScore(run.matrix(referenceGrade.result(), decided));
     }
 
     /** Whether the reference passes all checks. Otherwise neither the matrix nor PIT is worth running. */
     public boolean hasScore() {
         gradeReference();
-        return grade.result().allFailures().isEmpty();
+        return referenceGrade.result().allFailures().isEmpty();
     }
 
     /**
@@ -84,40 +83,40 @@ public final class LabAnalysis {
      * reference's grade was, since an edit of the checks or the reference invalidates both.
      */
     public boolean isComplete() {
-        return !hasScore() || kills.isComplete() && grade.origin() == ResultOrigin.CACHE;
+        return !hasScore() || killMatrix.isComplete() && referenceGrade.origin() == ResultOrigin.CACHE;
     }
 
     /** Builds the report, after running each check that has no result yet on a written mutant. */
     public InstructorReport report(PitFindings found, Progress progress) {
-        List<MutantResult> results = hasScore() ? kills.complete(progress) : List.of();
+        List<MutantResult> results = hasScore() ? killMatrix.complete(progress) : List.of();
         PitFindings pit = hasScore() ? found : new PitFindings(PitOutcome.missing("reference", false), List.of());
-        KillMatrix matrix = run.matrix(grade.result(), results);
-        ResultStore verdicts = reports("classic mutants");
+        KillMatrix matrix = run.matrix(referenceGrade.result(), results);
+        ResultStore verdicts = reportCache("classic mutants");
         List<ExplainedMutant> classics = new ArrayList<>();
-        List<ResultOrigin> ofClassics = new ArrayList<>();
+        List<ResultOrigin> classicOrigins = new ArrayList<>();
         for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             ResultWithOrigin<MutantVerdict> verdict =
                     cached(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
             classics.add(new ExplainedMutant(result, verdict.result()));
-            ofClassics.add(verdict.origin());
+            classicOrigins.add(verdict.origin());
         }
 
         Map<String, Difference> differences = new TreeMap<>();
-        known.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
+        mutants.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
         ReportProvenance provenance = new ReportProvenance(
-                kills.origins(),
-                ofClassics,
-                grade.origin(),
+                killMatrix.origins(),
+                classicOrigins,
+                referenceGrade.origin(),
                 ResultStore.cache(kit).resolve(lab.id()));
         return new InstructorReport(
                 matrix, differences, classics, provenance, pit, reference.files(), Optional.empty(), Optional.empty());
     }
 
     private void gradeReference() {
-        if (grade == null) {
-            grade = cached(
-                    reports("grade of the reference"),
+        if (referenceGrade == null) {
+            referenceGrade = cached(
+                    reportCache("grade of the reference"),
                     "seeds " + run.seeds(),
                     reference.files().toString(),
                     GradeReport.class,
@@ -129,7 +128,7 @@ public final class LabAnalysis {
      * A cache for whole reports. They hold points and texts of {@code lab.yaml}, so a change of those invalidates this
      * cache, although the kill matrix stays valid.
      */
-    private ResultStore reports(String name) {
+    private ResultStore reportCache(String name) {
         return new ResultStore(
                 ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));
     }

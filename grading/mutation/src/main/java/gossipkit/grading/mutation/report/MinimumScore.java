@@ -10,16 +10,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The option {@code --min-score} of the mutation report: the share of mutants that each lab's checks must kill.
- *
- * @param percent from 0 to 100
- * @param needsWrittenMutants whether a lab falls short if it has no written mutants
+ * The option {@code --min-score}: the percentage of mutants, from 0 to 100, that each lab's checks must kill.
+ * {@code needsWrittenMutants} says whether a lab falls short if it has no written mutants.
  */
 public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutants) {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    /** @throws UsageError if {@code percent} is not between 0 and 100 */
     public MinimumScore {
         if (percent.signum() < 0 || percent.compareTo(HUNDRED) > 0) {
             throw new UsageError("--min-score is a percentage from 0 to 100: not " + percent);
@@ -34,31 +31,31 @@ public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutant
         if (!report.matrix().hasScore()) {
             return List.of(report.lab() + ": no score, because the reference fails a check");
         }
-        List<String> found = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
         if (!report.matrix().errors().isEmpty()) {
-            found.add("a mutant does not compile");
+            reasons.add("a mutant does not compile");
         }
         if (report.score().of() > 0 || needsWrittenMutants.test(report.lab())) {
-            compare("written mutants", report.score(), found);
+            addIfBelowMinimum("written mutants", report.score(), reasons);
         }
         for (PitOutcome outcome : List.of(report.pit().reference(), report.pit().ofVariants())) {
             String what = "PIT on the " + outcome.name();
             if (outcome.results().isPresent()) {
-                compare(
+                addIfBelowMinimum(
                         what + ", without excluded mutants",
                         outcome.results().get().scoreWithoutExcluded(),
-                        found);
+                        reasons);
             } else if (outcome.stale() || outcome.equals(report.pit().reference())) {
-                found.add(what + ": " + outcome.text() + ". Add --with-pit");
+                reasons.add(what + ": " + outcome.text() + ". Add --with-pit");
             }
         }
-        return found.stream().map(reason -> report.lab() + ": " + reason).toList();
+        return reasons.stream().map(reason -> report.lab() + ": " + reason).toList();
     }
 
-    private void compare(String what, Score score, List<String> found) {
+    private void addIfBelowMinimum(String what, Score score, List<String> reasons) {
         BigDecimal needed = percent.multiply(BigDecimal.valueOf(Math.max(1, score.of())));
         if (HUNDRED.multiply(BigDecimal.valueOf(score.killed())).compareTo(needed) < 0) {
-            found.add(what + ": " + score + " is below " + percent + " %");
+            reasons.add(what + ": " + score + " is below " + percent + " %");
         }
     }
 }

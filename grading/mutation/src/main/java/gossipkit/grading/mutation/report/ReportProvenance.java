@@ -13,13 +13,12 @@ import java.util.Optional;
  *
  * @param mutants the origin of each mutant's result with each seed
  * @param classicRuns the origin of each classic mutant's verdict and smallest run
- * @param reference the origin of the reference's grade
  * @param cache the folder with the lab's cached results
  */
 public record ReportProvenance(
         List<ResultOrigin> mutants, List<ResultOrigin> classicRuns, ResultOrigin reference, Path cache) {
 
-    /** What the figures about first failures leave out, if anything. */
+    /** What the report's two figures on first failures (rule named, line found) leave out, if anything. */
     public Optional<String> diagnosticsNote(Lab lab) {
         List<String> notes = new ArrayList<>();
         if (!lab.guarantees().isEmpty()) {

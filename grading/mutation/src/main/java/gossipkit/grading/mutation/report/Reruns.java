@@ -14,7 +14,7 @@ public final class Reruns {
     private final InstructorReport report;
     private final KitCommand kit;
 
-    /** @param purpose the words before the command */
+    /** A command with the words that introduce it, such as "To run PIT again". */
     public record Rerun(String purpose, String command) {}
 
     private Reruns(InstructorReport report, KitCommand kit) {

@@ -7,10 +7,9 @@ import gossipkit.grading.mutation.MutantResult;
 import java.util.List;
 
 /**
- * A row of the mutation report's table of rules: a rule with the checks and the mutants that cover it.
+ * A row of the mutation report's table of rules: a rule, its checks, and the written mutants that break it.
  *
  * @param checks the class and method of each check that names the rule, as Maven's {@code -Dtest} takes them
- * @param mutants the written mutants that break the rule
  */
 public record RuleCoverage(Rule rule, List<String> checks, List<MutantResult> mutants) {
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * How many mutants the checks of one task kill, for the chart in the mutation report.
  *
  * @param ofMatrix the killed mutants of the kill matrix; a mutant counts for each task that kills it
- * @param ofPit the killed PIT mutants of the reference; their runs stop at the first check that fails
+ * @param ofPit the killed PIT mutants of the reference; each counts only for its first failing check's task
  */
 public record TaskKills(Item task, long ofMatrix, long ofPit) {
 

@@ -10,11 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The mutation score of a lab's written mutants (not PIT's). It is printed before the kill matrix is complete.
- *
- * @param matrix may be incomplete, except for each mutant's status
- */
+/** The score of a lab's written mutants (not PIT's). The matrix may be incomplete, except for each mutant's status. */
 public record WrittenScore(KillMatrix matrix) {
 
     public Lab lab() {
@@ -26,7 +22,7 @@ public record WrittenScore(KillMatrix matrix) {
     }
 
     /** The score, how it has changed since that report, and each survivor. */
-    List<String> lines(Optional<Snapshot> last) {
+    List<String> lines(Optional<Snapshot> previousReport) {
         if (!matrix.hasScore()) {
             return matrix.errors();
         }
@@ -35,15 +31,17 @@ public record WrittenScore(KillMatrix matrix) {
                         ? "no written mutants"
                         : "written mutants killed: " + score()));
         lines.addAll(matrix.errors());
-        last.map(this::scoreIn)
+        previousReport
+                .map(this::scoreIn)
                 .filter(before -> !before.equals(score()))
                 .ifPresent(before ->
                         lines.add("since the last complete report: " + count(before) + ", now " + count(score())));
         for (MutantResult result : matrix.compiled()) {
             KnownMutant mutant = result.mutant();
             Status status = result.status();
-            Optional<Status> before =
-                    last.map(report -> report.mutants().get(mutant.id())).map(Snapshot.Fate::status);
+            Optional<Status> before = previousReport
+                    .map(report -> report.mutants().get(mutant.id()))
+                    .map(Snapshot.Fate::status);
             if (status != Status.KILLED) {
                 lines.add(status + ": " + mutant.id() + " (" + mutant.title() + ")");
             } else if (before.orElse(status) != status) {

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 public final class DisguisingWrapper implements HostWrapper {
 
     private final LongSupplier secret;
-    private String vocabulary = "";
+    private String apiPackage = "";
 
     /** @param secret supplies the secret seed of the current run */
     public DisguisingWrapper(LongSupplier secret) {
@@ -24,16 +24,16 @@ public final class DisguisingWrapper implements HostWrapper {
     @Override
     public Object create(Contract contract, Constructor constructor, Object[] arguments) throws Throwable {
 
-        vocabulary = contract.type().getPackageName();
-        SplittableRandom chance = new SplittableRandom(secret.getAsLong());
+        apiPackage = contract.type().getPackageName();
+        SplittableRandom random = new SplittableRandom(secret.getAsLong());
         Object[] secretArguments = arguments.clone();
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i] instanceof RandomGenerator given) {
-                chance = new SplittableRandom(given.nextLong() ^ chance.nextLong());
-                secretArguments[i] = chance.split();
+                random = new SplittableRandom(given.nextLong() ^ random.nextLong());
+                secretArguments[i] = random.split();
             }
         }
-        return Disguise.of(contract.type(), constructor.call(secretArguments), chance);
+        return Disguise.of(contract.type(), constructor.call(secretArguments), random);
     }
 
     /** Shows only an exception of the API types, or a JDK exception's bare type. A message could name the class. */
@@ -43,23 +43,23 @@ public final class DisguisingWrapper implements HostWrapper {
             // Memory depends on the machine, so no test may treat this as a result.
             return new EndlessCall("ran out of memory");
         }
-        Throwable kind = new IllegalStateException("the call threw an exception");
-        if (thrown.getClass().getPackageName().equals(vocabulary)) {
-            kind = thrown;
+        Throwable visible = new IllegalStateException("the call threw an exception");
+        if (thrown.getClass().getPackageName().equals(apiPackage)) {
+            visible = thrown;
         } else if (thrown instanceof IllegalArgumentException) {
-            kind = new IllegalArgumentException();
+            visible = new IllegalArgumentException();
         } else if (thrown instanceof NoSuchElementException) {
-            kind = new NoSuchElementException();
+            visible = new NoSuchElementException();
         } else if (thrown instanceof IndexOutOfBoundsException) {
-            kind = new IndexOutOfBoundsException();
+            visible = new IndexOutOfBoundsException();
         } else if (thrown instanceof ArithmeticException) {
-            kind = new ArithmeticException();
+            visible = new ArithmeticException();
         } else if (thrown instanceof NullPointerException) {
-            kind = new NullPointerException();
+            visible = new NullPointerException();
         } else if (thrown instanceof UnsupportedOperationException) {
-            kind = new UnsupportedOperationException();
+            visible = new UnsupportedOperationException();
         }
-        kind.setStackTrace(new StackTraceElement[0]);
-        return kind;
+        visible.setStackTrace(new StackTraceElement[0]);
+        return visible;
     }
 }

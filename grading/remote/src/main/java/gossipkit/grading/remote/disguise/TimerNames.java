@@ -18,21 +18,21 @@ final class TimerNames {
     private static final ClassValue<Boolean> HAS_TIMERS = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return Stream.of(type.getMethods()).anyMatch(TimerNames::firesTimer);
+            return Stream.of(type.getMethods()).anyMatch(TimerNames::isHandleTimer);
         }
     };
 
     private final boolean hasTimers;
-    private final RandomGenerator chance;
-    private final Map<String, String> shownNames = new HashMap<>();
-    private final Map<String, String> ownNames = new HashMap<>();
+    private final RandomGenerator random;
+    private final Map<String, String> randomNames = new HashMap<>();
+    private final Map<String, String> originalNames = new HashMap<>();
 
-    TimerNames(Class<?> type, RandomGenerator chance) {
+    TimerNames(Class<?> type, RandomGenerator random) {
         this.hasTimers = HAS_TIMERS.get(type);
-        this.chance = chance;
+        this.random = random;
     }
 
-    private static boolean firesTimer(Method method) {
+    private static boolean isHandleTimer(Method method) {
         return method.getName().equals("handleTimer")
                 && method.getParameterCount() == 1
                 && method.getParameterTypes()[0] == String.class;
@@ -40,12 +40,12 @@ final class TimerNames {
 
     /** Maps a timer's random name back to the member's own name. Any other name is passed on as unknown. */
     Object[] ownArguments(Method method, Object[] arguments) {
-        return firesTimer(method) && arguments[0] instanceof String name
-                ? new Object[] {ownNames.getOrDefault(name, "unknown " + name)}
+        return isHandleTimer(method) && arguments[0] instanceof String name
+                ? new Object[] {originalNames.getOrDefault(name, "unknown " + name)}
                 : arguments;
     }
 
-    /** The action as a test sees it. */
+    /** The action as a test sees it: a timer request gets a random name, and other actions stay as they are. */
     Object shown(Object action) {
         if (!hasTimers || !(action instanceof TimerRequest timer)) {
             return action;
@@ -64,11 +64,11 @@ final class TimerNames {
         for (int i = 0; i < components.length; i++) {
             types[i] = components[i].getType();
             values[i] = components[i].getName().equals("name")
-                    ? shownNames.computeIfAbsent(timer.name(), own -> "timer-" + Long.toHexString(chance.nextLong()))
+                    ? randomNames.computeIfAbsent(timer.name(), own -> "timer-" + Long.toHexString(random.nextLong()))
                     : components[i].getAccessor().invoke(timer);
         }
         TimerRequest renamed = timer.getClass().getConstructor(types).newInstance(values);
-        ownNames.put(renamed.name(), timer.name());
+        originalNames.put(renamed.name(), timer.name());
         return renamed;
     }
 }

@@ -30,22 +30,22 @@ public final class CheckFiles {
 
     private static final int BLOCK_BYTES = 1024;
 
-    private static Optional<Path> originals = Optional.empty();
+    private static Optional<Path> sourceFolder = Optional.empty();
     private static InstantSource clock;
     private static FileSystem files;
-    private static int temporaryFiles;
+    private static int temporaryCount;
 
     /** Numbers the file systems. Jimfs would name them randomly, but not every sandbox has a source of randomness. */
-    private static long count;
+    private static long fileSystemsCreated;
 
     private CheckFiles() {}
 
     /** Discards all files before a test class runs. The new root will be a copy of {@code folder}. */
     public static synchronized void reset(Optional<Path> folder, InstantSource time) {
-        originals = folder;
+        sourceFolder = folder;
         clock = time;
         files = null;
-        temporaryFiles = 0;
+        temporaryCount = 0;
     }
 
     /** Whether any file was used since the last reset. */
@@ -69,7 +69,7 @@ public final class CheckFiles {
 
     private static FileSystem create() throws IOException {
         FileSystem created = Jimfs.newFileSystem(
-                "check-" + ++count,
+                "check-" + ++fileSystemsCreated,
                 Configuration.unix().toBuilder()
                         .setWorkingDirectory("/" + PROJECT)
                         .setAttributeViews("basic", "posix")
@@ -78,8 +78,8 @@ public final class CheckFiles {
                         .setFileTimeSource(() -> FileTime.from(clock.instant()))
                         .build());
         Files.createDirectory(created.getPath(TEMPORARY));
-        if (originals.filter(Files::exists).isPresent()) {
-            copy(originals.get(), created.getPath("/"));
+        if (sourceFolder.filter(Files::exists).isPresent()) {
+            copy(sourceFolder.get(), created.getPath("/"));
         }
         return created;
     }
@@ -98,6 +98,6 @@ public final class CheckFiles {
 
     /** A numbered name for a temporary file, in place of the JDK's random name. */
     static synchronized Path temporary(Path folder, String prefix, String suffix) {
-        return folder.resolve(Objects.toString(prefix, "") + ++temporaryFiles + Objects.toString(suffix, ".tmp"));
+        return folder.resolve(Objects.toString(prefix, "") + ++temporaryCount + Objects.toString(suffix, ".tmp"));
     }
 }

@@ -21,7 +21,7 @@ import java.nio.file.StandardOpenOption;
 /** Replaces the JDK constructors that open a file, so that they use {@link CheckFiles}. UTF-8 is the default. */
 public final class FileStreams {
 
-    /** The arguments of a {@link TextInput} or {@link TextOutput}. */
+    /** The constructor arguments of a {@link TextInput} or {@link TextOutput}; see {@link Replaces}. */
     public record Text(FileChannel channel, Charset charset) {}
 
     /** The arguments of a {@code PrintStream}. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public class MemoryFile extends File {
 
     private static final long serialVersionUID = 1L;
-    private static final String INVALID = "\0";
+    private static final String INVALID_PATH = "\0";
 
     private final String name;
 
@@ -29,13 +29,13 @@ public class MemoryFile extends File {
 
     @SuppressWarnings("this-escape")
     public MemoryFile(Path path) {
-        super(INVALID);
+        super(INVALID_PATH);
         // The JDK looks at the path once, and remembers that it is invalid.
         super.exists();
         name = path.toString();
     }
 
-    /** The methods of File report a failure by their results. */
+    /** Empty after an I/O error, since the methods of File report failures by their results and do not throw. */
     private <T> Optional<T> attempt(Operation<T> operation) {
         try {
             return Optional.of(operation.on(toPath()));
@@ -46,7 +46,7 @@ public class MemoryFile extends File {
 
     @Override
     public final String getPath() {
-        return name == null ? INVALID : name;
+        return name == null ? INVALID_PATH : name;
     }
 
     @Override

@@ -25,13 +25,13 @@ public @interface MemoryTempDir {
 
         @Override
         public void beforeAll(ExtensionContext context) throws IllegalAccessException {
-            fill(context.getRequiredTestClass(), null);
+            injectFolders(context.getRequiredTestClass(), null);
         }
 
         @Override
         public void beforeEach(ExtensionContext context) throws IllegalAccessException {
             for (Object test : context.getRequiredTestInstances().getAllInstances()) {
-                fill(test.getClass(), test);
+                injectFolders(test.getClass(), test);
             }
         }
 
@@ -46,7 +46,7 @@ public @interface MemoryTempDir {
         }
 
         /** @param test null for the static fields */
-        private static void fill(Class<?> type, Object test) throws IllegalAccessException {
+        private static void injectFolders(Class<?> type, Object test) throws IllegalAccessException {
             for (Field field : AnnotationSupport.findAnnotatedFields(type, MemoryTempDir.class)) {
                 if (Modifier.isStatic(field.getModifiers()) == (test == null)) {
                     field.setAccessible(true);

@@ -34,9 +34,9 @@ public final class PathCalls {
     @Replaces("java/io/File.<init>")
     public static Path pathOf(Object file) {
         String name = file.toString();
-        boolean isOfMachine =
+        boolean isJdkFileOrPath =
                 !(file instanceof String) && file.getClass().getModule().isNamed();
-        return path(isOfMachine ? name.replace(File.separatorChar, '/') : name);
+        return path(isJdkFileOrPath ? name.replace(File.separatorChar, '/') : name);
     }
 
     @Replaces("java/io/File.<init>")

@@ -22,7 +22,7 @@ public final class BlockingCallGuard {
     /** The stack slots that {@link #check} needs. */
     static final int STACK = 4;
 
-    private static final Set<String> BLOCKING = Set.of(
+    private static final Set<String> BLOCKING_METHODS = Set.of(
             "take()Ljava/lang/Object;",
             "takeFirst()Ljava/lang/Object;",
             "takeLast()Ljava/lang/Object;",
@@ -40,7 +40,7 @@ public final class BlockingCallGuard {
             "writeLock()J",
             "writeLockInterruptibly()J");
 
-    private static final String BEFORE = "(Ljava/lang/Object;ILjava/lang/Class;Ljava/lang/String;)V";
+    private static final String BEFORE_TYPE = "(Ljava/lang/Object;ILjava/lang/Class;Ljava/lang/String;)V";
 
     private BlockingCallGuard() {}
 
@@ -49,7 +49,7 @@ public final class BlockingCallGuard {
      * submission's interface can be implemented by a method inherited from the JDK.
      */
     static Optional<Consumer<MethodVisitor>> check(int opcode, String owner, String name, String type) {
-        if (!BLOCKING.contains(name + type)) {
+        if (!BLOCKING_METHODS.contains(name + type)) {
             return Optional.empty();
         }
         return Optional.of(code -> {
@@ -61,10 +61,11 @@ public final class BlockingCallGuard {
             }
             code.visitLdcInsn(name + type);
             code.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, Type.getInternalName(BlockingCallGuard.class), "before", BEFORE, false);
+                    Opcodes.INVOKESTATIC, Type.getInternalName(BlockingCallGuard.class), "before", BEFORE_TYPE, false);
         });
     }
 
+    /** Pushes the receiver and the number of permits: the call's int argument, or else 1. */
     private static void copyReceiverAndPermits(MethodVisitor code, String type) {
         code.visitInsn(type.startsWith("()") ? Opcodes.DUP : Opcodes.DUP2);
         if (type.startsWith("(L")) {
@@ -85,7 +86,7 @@ public final class BlockingCallGuard {
      */
     public static void before(Object receiver, int permits, Class<?> superclass, String signature) {
         if (receiver != null
-                && isOfJdk(superclass == null ? receiver.getClass() : superclass, signature)
+                && isImplementedByJdk(superclass == null ? receiver.getClass() : superclass, signature)
                 && wouldBlock(receiver, signature, permits)
                 && SubmissionLine.running()
                         .filter(line -> line.submission().hasThreads())
@@ -95,7 +96,7 @@ public final class BlockingCallGuard {
     }
 
     /** An override may do anything. If it calls the JDK's method, that call is checked. */
-    private static boolean isOfJdk(Class<?> type, String signature) {
+    private static boolean isImplementedByJdk(Class<?> type, String signature) {
         return type.getModule().isNamed()
                 || Arrays.stream(type.getMethods())
                         .filter(method -> method.getDeclaringClass().getModule().isNamed())

@@ -58,12 +58,8 @@ public abstract class CallRewriter extends ClassVisitor {
         super.visitEnd();
     }
 
-    /**
-     * The target for a method reference: the same, or a new method that calls the stand-in.
-     *
-     * @param captured the types of the values that the reference holds
-     */
-    private Handle bridged(Handle target, Type[] captured) {
+    /** The target for a method reference that has captured values of the given types: the same, or a new bridge. */
+    private Handle redirected(Handle target, Type[] captured) {
         int opcode = switch (target.getTag()) {
             case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
             case Opcodes.H_NEWINVOKESPECIAL, Opcodes.H_INVOKESPECIAL -> Opcodes.INVOKESPECIAL;
@@ -75,6 +71,7 @@ public abstract class CallRewriter extends ClassVisitor {
                 .orElse(target);
     }
 
+    /** Adds a static method that runs the replacement {@code call}, since a method reference needs a target. */
     private Handle bridge(Handle target, Type[] captured, Consumer<MethodVisitor> call) {
         boolean constructs = target.getTag() == Opcodes.H_NEWINVOKESPECIAL;
         Type owner = Type.getObjectType(target.getOwner());
@@ -135,7 +132,7 @@ public abstract class CallRewriter extends ClassVisitor {
             Object[] replaced = arguments.clone();
             for (int i = 0; i < replaced.length; i++) {
                 if (replaced[i] instanceof Handle target && target.getTag() > Opcodes.H_PUTSTATIC) {
-                    replaced[i] = bridged(target, Type.getArgumentTypes(type));
+                    replaced[i] = redirected(target, Type.getArgumentTypes(type));
                 }
             }
             super.visitInvokeDynamicInsn(name, type, bootstrap, replaced);

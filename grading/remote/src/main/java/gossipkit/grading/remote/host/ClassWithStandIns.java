@@ -11,7 +11,7 @@ import org.objectweb.asm.Opcodes;
 final class ClassWithStandIns extends CallRewriter {
 
     /** No source can declare a member with a hyphen in its name. */
-    private static final String NUMBER = "identity-number";
+    private static final String IDENTITY_FIELD = "identity-number";
 
     private String className;
     private boolean needsHashCode;
@@ -57,17 +57,17 @@ final class ClassWithStandIns extends CallRewriter {
         super.visitEnd();
     }
 
-    /** {@code return Hashes.ofNumber(number = Hashes.number(number));}. */
+    /** Adds {@code return RepeatableHashes.ofNumber(field = RepeatableHashes.number(field));} and its field. */
     private void addHashCode() {
-        super.visitField(HIDDEN, NUMBER, "I", null, null).visitEnd();
+        super.visitField(HIDDEN, IDENTITY_FIELD, "I", null, null).visitEnd();
         MethodVisitor code = cv.visitMethod(Opcodes.ACC_PUBLIC, "hashCode", "()I", null, null);
         code.visitCode();
         code.visitVarInsn(Opcodes.ALOAD, 0);
         code.visitInsn(Opcodes.DUP);
-        code.visitFieldInsn(Opcodes.GETFIELD, className, NUMBER, "I");
+        code.visitFieldInsn(Opcodes.GETFIELD, className, IDENTITY_FIELD, "I");
         code.visitMethodInsn(Opcodes.INVOKESTATIC, StandIns.HASHES, "number", "(I)I", false);
         code.visitInsn(Opcodes.DUP_X1);
-        code.visitFieldInsn(Opcodes.PUTFIELD, className, NUMBER, "I");
+        code.visitFieldInsn(Opcodes.PUTFIELD, className, IDENTITY_FIELD, "I");
         code.visitMethodInsn(Opcodes.INVOKESTATIC, StandIns.HASHES, "ofNumber", "(I)I", false);
         code.visitInsn(Opcodes.IRETURN);
         code.visitMaxs(3, 1);

@@ -53,7 +53,7 @@ public final class Coverage {
         }
     }
 
-    /** Reaches the first probe for less, the second for equal, and the third for greater. */
+    /** Records how two numbers compare: reaches the first probe for less, the next for equal, the third for greater. */
     public static void observe(int left, int right, int firstProbe) {
         observe((long) left - right, firstProbe);
     }

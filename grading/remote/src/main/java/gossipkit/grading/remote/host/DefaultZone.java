@@ -9,15 +9,16 @@ import java.util.TimeZone;
  */
 public final class DefaultZone {
 
-    private static final ZoneId OF_MACHINE = ZoneId.systemDefault();
+    private static final ZoneId MACHINE_ZONE = ZoneId.systemDefault();
 
     private DefaultZone() {}
 
     /** The zone that this process started with. The kit's own code uses it in place of the default. */
     public static ZoneId ofMachine() {
-        return OF_MACHINE;
+        return MACHINE_ZONE;
     }
 
+    /** Sets the default time zone of this process to UTC. */
     public static void fix() {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }

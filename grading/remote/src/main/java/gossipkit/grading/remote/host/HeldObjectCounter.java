@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 public final class HeldObjectCounter {
 
     /** This many elements of a text or a primitive array count as one object. */
-    private static final int ELEMENTS_OF_AN_OBJECT = 8;
+    private static final int PRIMITIVES_PER_OBJECT = 8;
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<Object> waiting = new ArrayDeque<>();
@@ -38,21 +38,21 @@ public final class HeldObjectCounter {
 
     /** Counts the objects reachable from the member and from the values of its static fields. */
     public static long of(Object member, Collection<Object> statics) {
-        HeldObjectCounter footprint = new HeldObjectCounter();
-        footprint.reach(member);
-        statics.forEach(footprint::reach);
-        while (!footprint.waiting.isEmpty()) {
-            footprint.visit(footprint.waiting.remove());
+        HeldObjectCounter counter = new HeldObjectCounter();
+        counter.countReference(member);
+        statics.forEach(counter::countReference);
+        while (!counter.waiting.isEmpty()) {
+            counter.visit(counter.waiting.remove());
         }
-        return footprint.count;
+        return counter.count;
     }
 
-    private void reach(Object object) {
+    private void countReference(Object object) {
         if (object != null && !isOfGrader(object)) {
             count++;
             if (object instanceof CharSequence && !isOfSubmission(object)) {
-                count += JdkObjectContents.primitivesIn(object) / ELEMENTS_OF_AN_OBJECT;
-            } else if (isValue(object) || visited.add(object)) {
+                count += JdkObjectContents.primitivesIn(object) / PRIMITIVES_PER_OBJECT;
+            } else if (isApiRecord(object) || visited.add(object)) {
                 waiting.add(object);
             }
         }
@@ -69,15 +69,15 @@ public final class HeldObjectCounter {
         return object.getClass().getClassLoader() instanceof SubmissionLoader;
     }
 
-    /** Whether the object is a record of the API types. Those are immutable, so they are part of no cycle. */
-    private static boolean isValue(Object object) {
+    /** Records of the API types are immutable, so they are part of no cycle. */
+    private static boolean isApiRecord(Object object) {
         return object instanceof Record
                 && object.getClass().getProtectionDomain() == Address.class.getProtectionDomain();
     }
 
     private void visit(Object object) {
-        count += JdkObjectContents.primitivesIn(object) / ELEMENTS_OF_AN_OBJECT;
-        JdkObjectContents.forEachIn(object, this::reach);
+        count += JdkObjectContents.primitivesIn(object) / PRIMITIVES_PER_OBJECT;
+        JdkObjectContents.forEachIn(object, this::countReference);
         for (Class<?> type = object.getClass(); hasFieldsToRead(object, type); type = type.getSuperclass()) {
             readFields(object, type);
         }
@@ -97,7 +97,7 @@ public final class HeldObjectCounter {
             if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
                 field.setAccessible(true);
                 try {
-                    reach(field.get(object));
+                    countReference(field.get(object));
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException("a field that was made accessible is not: " + field, e);
                 }

@@ -10,7 +10,6 @@ public interface HostWrapper {
     /** The constructor of the loaded class. */
     @FunctionalInterface
     interface Constructor {
-        /** Makes an object, or throws what the constructor throws. */
         Object call(Object[] arguments) throws Throwable;
     }
 

@@ -25,11 +25,11 @@ final class JdkInternals {
         try {
             Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
             Object factory = factories.getMethod("getReflectionFactory").invoke(null);
-            Constructor<?> closed = Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class);
-            Constructor<?> open = (Constructor<?>) factories
+            Constructor<?> inaccessible = Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class);
+            Constructor<?> accessible = (Constructor<?>) factories
                     .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-                    .invoke(factory, Lookup.class, closed);
-            return Optional.of((Lookup) open.newInstance(Object.class, null, TRUSTED));
+                    .invoke(factory, Lookup.class, inaccessible);
+            return Optional.of((Lookup) accessible.newInstance(Object.class, null, TRUSTED));
         } catch (ReflectiveOperationException anotherJava) {
             return Optional.empty();
         }

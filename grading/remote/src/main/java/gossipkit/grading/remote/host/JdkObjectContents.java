@@ -37,7 +37,7 @@ final class JdkObjectContents {
      * The classes whose fields are read: atomics, streams and their builders, composed functions, iterators, readers,
      * writers and the like. The fields of all others lead to what the whole JVM shares, such as threads and caches.
      */
-    private static final Pattern OPENED = Pattern.compile(
+    private static final Pattern CLASSES_READ_BY_FIELD = Pattern.compile(
             "java\\.util\\.(?!Locale|Currency|Date|\\w*TimeZone|concurrent\\.locks|logging|regex\\.Pattern).*"
                     + "|java\\.io\\..*|sun\\.nio\\.cs\\.Stream(En|De)coder|java\\.lang\\.ThreadLocal.*"
                     + "|java\\.text\\.(MessageFormat|ChoiceFormat|AttributedString|StringCharacterIterator)");
@@ -46,7 +46,7 @@ final class JdkObjectContents {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                    .filter(one -> OPENED.matcher(one.getName()).matches())
+                    .filter(one -> CLASSES_READ_BY_FIELD.matcher(one.getName()).matches())
                     .flatMap(one -> Arrays.stream(one.getDeclaredFields()))
                     .filter(JdkObjectContents::mayHoldObjects)
                     .toList();

@@ -18,47 +18,48 @@ public final class KnownEndlessLoops {
     /** The size of a hash table, a prime. Colliding sites overwrite each other, but a set would be too slow. */
     private static final int SLOTS = 4_093;
 
-    private final List<LoopNest> known = new ArrayList<>();
+    private final List<LoopNest> endlessNests = new ArrayList<>();
     private final int[] lateSites = new int[SLOTS];
 
     /** The loops of one method that were running when the steps ran out, and their iterations in the current call. */
     private record LoopNest(int[] sites, int[] rounds) {
 
+        /** Counts an iteration. True once each loop reaches the limit. Any other step in this method resets it. */
         boolean isEndlessAt(int site) {
             if (StepSite.methodOf(site) != StepSite.methodOf(sites[0])) {
                 return false;
             }
             int index = Arrays.binarySearch(sites, site);
             if (index < 0) {
-                restart();
+                resetIterations();
                 return false;
             }
             return ++rounds[index] == Limits.ROUNDS_OF_ENDLESS_LOOP
                     && IntStream.of(rounds).allMatch(count -> count >= Limits.ROUNDS_OF_ENDLESS_LOOP);
         }
 
-        void restart() {
+        void resetIterations() {
             Arrays.fill(rounds, 0);
         }
     }
 
     public void forget() {
-        known.clear();
+        endlessNests.clear();
     }
 
     boolean isEmpty() {
-        return known.isEmpty();
+        return endlessNests.isEmpty();
     }
 
     void beginCall() {
-        known.forEach(LoopNest::restart);
+        endlessNests.forEach(LoopNest::resetIterations);
         Arrays.fill(lateSites, 0);
     }
 
     /** Counts a step, and tells whether the call is stuck where an earlier one was. */
     boolean isEndlessAt(int site) {
-        for (int index = 0; index < known.size(); index++) {
-            if (known.get(index).isEndlessAt(site)) {
+        for (int index = 0; index < endlessNests.size(); index++) {
+            if (endlessNests.get(index).isEndlessAt(site)) {
                 return true;
             }
         }
@@ -79,8 +80,8 @@ public final class KnownEndlessLoops {
                 .collect(Collectors.groupingBy(StepSite::methodOf, TreeMap::new, Collectors.toList()));
         byMethod.forEach((method, late) -> {
             int[] sites = late.stream().mapToInt(Integer::intValue).toArray();
-            if (!late.contains(method) && known.stream().noneMatch(nest -> Arrays.equals(nest.sites, sites))) {
-                known.add(new LoopNest(sites, new int[sites.length]));
+            if (!late.contains(method) && endlessNests.stream().noneMatch(nest -> Arrays.equals(nest.sites, sites))) {
+                endlessNests.add(new LoopNest(sites, new int[sites.length]));
             }
         });
     }

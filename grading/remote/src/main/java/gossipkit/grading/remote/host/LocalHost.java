@@ -14,8 +14,7 @@ public final class LocalHost {
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
 
     /**
-     * @param classes class files by binary name
-     * @param className the class that implements the contract
+     * @param className the class that implements the contract, among {@code classes}, which are by binary name
      * @throws ReflectiveOperationException if the class does not fit the contract
      */
     public LocalHost(Map<String, byte[]> classes, String className, Contract contract, HostWrapper wrapper)
@@ -38,8 +37,8 @@ public final class LocalHost {
         }
         try {
             return result(call);
-        } catch (RuntimeException refusedByTheVocabulary) {
-            throw new IOException("a call that cannot be read", refusedByTheVocabulary);
+        } catch (RuntimeException rejectedByApiType) {
+            throw new IOException("a call that cannot be read", rejectedByApiType);
         }
     }
 

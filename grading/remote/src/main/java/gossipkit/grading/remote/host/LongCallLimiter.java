@@ -13,20 +13,20 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LongCallLimiter {
 
     /** A prime, so that the periodic checks hit every site of a loop. */
-    private static final int STEPS_BETWEEN_LOOKS = 1_021;
+    private static final int STEPS_BETWEEN_POLLS = 1_021;
 
-    private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
-    private static final int SHORT_CALL_DIVISOR = 16;
+    private static final int POLLS_BETWEEN_HEAP_READINGS = 64;
+    private static final int REDUCED_BUDGET_DIVISOR = 16;
 
-    private final Map<Loop, Long> allowances = new ConcurrentHashMap<>();
-    private final Set<Loop> endless = ConcurrentHashMap.newKeySet();
-    private Loop revisited;
+    private final Map<Loop, Long> reducedBudgets = new ConcurrentHashMap<>();
+    private final Set<Loop> loopsStoppedTwice = ConcurrentHashMap.newKeySet();
+    private Loop revisitedLoop;
     private String task;
     private boolean timed;
     private boolean traced;
-    private long stepsOfFreeHeap;
+    private long stepsBeforeHeapCheck;
     private long heapBytesMin;
-    private long looks;
+    private long polls;
     private volatile boolean ranAtHalfTime;
     private volatile boolean timeIsUp;
     private volatile boolean wasPaused;
@@ -39,7 +39,7 @@ public final class LongCallLimiter {
         task = ofTask;
         timed = isTimed;
         traced = isTraced;
-        stepsOfFreeHeap = steps;
+        stepsBeforeHeapCheck = steps;
         timeIsUp = false;
         wasPaused = false;
     }
@@ -57,52 +57,56 @@ public final class LongCallLimiter {
     }
 
     void beginCall() {
-        revisited = null;
+        revisitedLoop = null;
         heapBytesMin = Long.MAX_VALUE;
-        looks = 0;
+        polls = 0;
         ranAtHalfTime = false;
     }
 
     /** How many steps may pass before {@link #whyStopped} is asked again. */
     int unwatchedSteps() {
-        return STEPS_BETWEEN_LOOKS - 1;
+        return STEPS_BETWEEN_POLLS - 1;
     }
 
+    /**
+     * The error that stops the call, if it exceeds its budget, fills the heap, runs out of time, or runs long in a loop
+     * that has stopped earlier calls. Empty if the call may continue.
+     */
     Optional<EndlessCall> whyStopped(int site, long taken, long budget) {
         Loop loop = new Loop(task, budget, site);
         int line = StepSite.lineOf(site);
-        if (taken > budget || taken > stepsOfFreeHeap && fillsHeap()) {
-            remember(loop, Math.max(stepsOfFreeHeap, taken / SHORT_CALL_DIVISOR));
+        if (taken > budget || taken > stepsBeforeHeapCheck && fillsHeap()) {
+            recordStop(loop, Math.max(stepsBeforeHeapCheck, taken / REDUCED_BUDGET_DIVISOR));
         } else if (timeIsUp && ranAtHalfTime) {
-            remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
+            recordStop(loop, (wasPaused ? budget : taken) / REDUCED_BUDGET_DIVISOR);
         } else if (!timeIsUp) {
             // A traced run may be in a new process, and must not wait for a long timeout again.
-            boolean isLong = taken > allowances.getOrDefault(loop, budget)
+            boolean isLong = taken > reducedBudgets.getOrDefault(loop, budget)
                     || traced && taken > Limits.STEPS_OF_LONG_CALL && budget > Limits.STEPS_OF_SLOW_CALL;
-            return isLong ? revisit(loop, line) : Optional.empty();
+            return isLong ? stopIfKnownEndless(loop, line) : Optional.empty();
         }
         return Optional.of(EndlessCall.tooLongAt(line));
     }
 
-    private Optional<EndlessCall> revisit(Loop loop, int line) {
-        revisited = loop;
+    private Optional<EndlessCall> stopIfKnownEndless(Loop loop, int line) {
+        revisitedLoop = loop;
         if (traced) {
             // A traced run earns no points. It only has to end with the same message as the run that it repeats.
             return Optional.of(EndlessCall.tooLongAt(line));
         }
-        return endless.contains(loop) ? Optional.of(EndlessCall.cutShortAt(line)) : Optional.empty();
+        return loopsStoppedTwice.contains(loop) ? Optional.of(EndlessCall.cutShortAt(line)) : Optional.empty();
     }
 
-    private void remember(Loop loop, long allowance) {
-        allowances.putIfAbsent(loop, allowance);
-        if (revisited != null && !timed) {
-            endless.add(revisited);
+    private void recordStop(Loop loop, long reducedBudget) {
+        reducedBudgets.putIfAbsent(loop, reducedBudget);
+        if (revisitedLoop != null && !timed) {
+            loopsStoppedTwice.add(revisitedLoop);
         }
     }
 
     /** A growing buffer that has a quarter of the heap may not survive its next doubling. */
     private boolean fillsHeap() {
-        if (looks++ % LOOKS_BETWEEN_HEAP_READINGS != 0 || !hasHeapGrown()) {
+        if (polls++ % POLLS_BETWEEN_HEAP_READINGS != 0 || !hasHeapGrown()) {
             return false;
         }
         System.gc();

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param forbiddenCall the message of the first {@link ForbiddenCall}
  * @param usedOrder whether any member has read an iteration order or a hash code that a real JVM would choose
- * @param orderLines the last lines at which the newest member that runs with reversed order did so
+ * @param orderLines the last source lines that read such an order or hash code, in the newest member
+ *     that runs with reversed iteration order
  */
 public record Observations(Optional<String> forbiddenCall, boolean usedOrder, List<String> orderLines) {
 

@@ -14,8 +14,8 @@ public final class PausableSteps {
 
     private static final MethodType TYPE = MethodType.methodType(void.class, int.class);
     private static final MethodHandle COUNTING = counting();
-    private static final MutableCallSite SITE = new MutableCallSite(COUNTING);
-    private static final MethodHandle CURRENT = SITE.dynamicInvoker();
+    private static final MutableCallSite CALL_SITE = new MutableCallSite(COUNTING);
+    private static final MethodHandle INVOKER = CALL_SITE.dynamicInvoker();
 
     private PausableSteps() {}
 
@@ -28,18 +28,18 @@ public final class PausableSteps {
     }
 
     public static void count(int site) throws Throwable {
-        CURRENT.invokeExact(site);
+        INVOKER.invokeExact(site);
     }
 
     public static boolean isPaused() {
-        return SITE.getTarget() != COUNTING;
+        return CALL_SITE.getTarget() != COUNTING;
     }
 
     /** Also affects a loop that is running in another thread. */
     public static synchronized void setPaused(boolean paused) {
         if (paused != isPaused()) {
-            SITE.setTarget(paused ? MethodHandles.empty(TYPE) : COUNTING);
-            MutableCallSite.syncAll(new MutableCallSite[] {SITE});
+            CALL_SITE.setTarget(paused ? MethodHandles.empty(TYPE) : COUNTING);
+            MutableCallSite.syncAll(new MutableCallSite[] {CALL_SITE});
         }
     }
 }

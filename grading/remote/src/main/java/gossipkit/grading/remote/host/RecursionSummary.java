@@ -18,7 +18,7 @@ public final class RecursionSummary {
 
     private RecursionSummary() {}
 
-    /** A text such as {@code merge (Node.java:12) repeats}; empty unless the submission's recursion overflowed the stack. */
+    /** A text such as {@code merge (Node.java:12) repeats}; empty unless the submission's recursion overflowed. */
     public static Optional<String> in(Throwable thrown, Predicate<String> isOfSubmission) {
         if (!(thrown instanceof StackOverflowError)) {
             return Optional.empty();

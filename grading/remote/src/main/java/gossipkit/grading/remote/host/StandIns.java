@@ -32,7 +32,7 @@ public final class StandIns {
     private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
 
     /** Types that are replaced wherever they are named. */
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> RENAMED = Map.of(
             "java/util/logging/Logger", Type.getInternalName(PrintingLogger.class),
             "java/util/logging/Handler", Type.getInternalName(PrintingHandler.class),
             "java/util/logging/ConsoleHandler", Type.getInternalName(PrintingHandler.class),
@@ -46,14 +46,13 @@ public final class StandIns {
             "java/util/IdentityHashMap", Type.getInternalName(OrderedIdentityMap.class));
 
     /** Factory methods, listed without their owners because a call can name any subclass. */
-    private static final Set<String> SIZED_TABLES =
+    private static final Set<String> PRESIZING_FACTORIES =
             Set.of("newHashMap(I)Ljava/util/HashMap;", "newHashSet(I)Ljava/util/HashSet;");
 
     private StandIns() {}
 
-    /** A visitor that inserts the stand-ins. */
     static ClassVisitor usedIn(ClassVisitor next, boolean addsHashCode) {
-        return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)), addsHashCode);
+        return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, RENAMED)), addsHashCode);
     }
 
     /** Inserts the stand-ins into a class file. */
@@ -83,7 +82,7 @@ public final class StandIns {
         return SUBCLASSES.getOrDefault(type, type);
     }
 
-    /** Writes the code that replaces a call, in at most {@link BlockingCallGuard#STACK} more slots; empty if the call stays. */
+    /** Writes a call's replacement, in at most {@link BlockingCallGuard#STACK} more slots; empty if the call stays. */
     static Optional<Consumer<MethodVisitor>> of(
             int opcode, String owner, String name, String type, boolean ofInterface) {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);
@@ -95,7 +94,7 @@ public final class StandIns {
                     ? ofHashCode(opcode, owner)
                     : BlockingCallGuard.check(opcode, owner, name, type).map(check -> check.andThen(original));
         }
-        if (SIZED_TABLES.contains(name + type)) {
+        if (PRESIZING_FACTORIES.contains(name + type)) {
             Consumer<MethodVisitor> keepSize = code -> code.visitInsn(Opcodes.DUP);
             Type table = Type.getReturnType(type);
             String sized = Type.getMethodDescriptor(table, Type.INT_TYPE, table);
@@ -123,7 +122,7 @@ public final class StandIns {
                             "java/util/stream/Collectors.toMap",
                             "java/util/stream/Collectors.groupingBy",
                             "java/util/stream/Collectors.toUnmodifiableSet",
-                            "java/util/stream/Collectors.toUnmodifiableMap" -> original.andThen(ordering(type));
+                            "java/util/stream/Collectors.toUnmodifiableMap" -> original.andThen(wrapResult(type));
                     default -> null;
                 });
     }
@@ -135,7 +134,7 @@ public final class StandIns {
         return Optional.of(call(HASHES, "identity", OBJECT_TO_INT)).filter(call -> owner.equals("java/lang/Object"));
     }
 
-    private static Consumer<MethodVisitor> ordering(String type) {
+    private static Consumer<MethodVisitor> wrapResult(String type) {
         Type result = Type.getReturnType(type);
         return call(ORDERS, "of", Type.getMethodDescriptor(result, result));
     }

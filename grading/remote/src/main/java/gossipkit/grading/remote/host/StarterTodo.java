@@ -8,7 +8,7 @@ public final class StarterTodo {
     /** A regular expression for a TODO. Its group is the task: {@code 3}, or {@code B4} for a bonus task. */
     public static final String MARK = "TODO (B?\\d{1,8})";
 
-    private static final Pattern ANY = Pattern.compile(MARK);
+    private static final Pattern MARK_PATTERN = Pattern.compile(MARK);
 
     private StarterTodo() {}
 
@@ -20,7 +20,7 @@ public final class StarterTodo {
     public static boolean is(Throwable thrown) {
         return thrown != null
                 && thrown.getClass() == UnsupportedOperationException.class
-                && ANY.matcher(String.valueOf(thrown.getMessage())).find();
+                && MARK_PATTERN.matcher(String.valueOf(thrown.getMessage())).find();
     }
 
     /** Whether stubs throw the exception with that simple name. */

@@ -38,20 +38,20 @@ public final class ThrownCopy {
     /** A cache, since the JDK generates a class for each of these constructors. */
     private static final Map<Class<?>, Constructor<?>> CONSTRUCTORS = new ConcurrentHashMap<>();
 
-    private final Class<?> api;
+    private final Class<?> anyApiType;
 
-    private ThrownCopy(Class<?> api) {
-        this.api = api;
+    private ThrownCopy(Class<?> anyApiType) {
+        this.anyApiType = anyApiType;
     }
 
-    /** Encodes an exception. {@code api} is any one of the API types. */
-    public static byte[] write(Throwable thrown, Class<?> api) throws Throwable {
+    /** Encodes an exception. {@code anyApiType} is any one of the API types. */
+    public static byte[] write(Throwable thrown, Class<?> anyApiType) throws Throwable {
         List<Throwable> causes = Stream.iterate(thrown.getCause(), Exception.class::isInstance, Throwable::getCause)
                 .limit(CAUSES_MAX + 1)
                 .toList();
         Encoder to = new Encoder(Protocol.FRAME_BYTES_MAX);
         int start = to.position();
-        ThrownCopy copier = new ThrownCopy(api);
+        ThrownCopy copier = new ThrownCopy(anyApiType);
         copier.writeOne(to, thrown);
         for (Throwable cause : causes.size() > CAUSES_MAX ? List.<Throwable>of() : causes) {
             copier.writeOne(to, cause);
@@ -59,14 +59,10 @@ public final class ThrownCopy {
         return to.bytesSince(start);
     }
 
-    /**
-     * Reads what {@link #write} wrote. It makes only objects of the API types and of the JDK.
-     *
-     * @throws IOException if the bytes are no exception
-     */
-    public static Throwable read(byte[] bytes, Class<?> api) throws IOException {
+    /** Decodes an exception, or throws if the bytes are none. It makes only objects of the API types and the JDK. */
+    public static Throwable read(byte[] bytes, Class<?> anyApiType) throws IOException {
         try {
-            return new ThrownCopy(api).readChain(new Decoder(bytes), CAUSES_MAX);
+            return new ThrownCopy(anyApiType).readChain(new Decoder(bytes), CAUSES_MAX);
         } catch (ReflectiveOperationException e) {
             throw new IOException("an exception that cannot be copied", e);
         }
@@ -96,7 +92,7 @@ public final class ThrownCopy {
     }
 
     private Throwable readChain(Decoder from, int causesLeft) throws IOException, ReflectiveOperationException {
-        Class<?> type = Class.forName(from.text(), false, api.getClassLoader());
+        Class<?> type = Class.forName(from.text(), false, anyApiType.getClassLoader());
         if (!Exception.class.isAssignableFrom(type) && !AssertionError.class.isAssignableFrom(type) || !canCopy(type)) {
             throw new IOException("a type that is never copied");
         }
@@ -122,7 +118,7 @@ public final class ThrownCopy {
     }
 
     private boolean isApi(Class<?> type) {
-        return type.getPackage() == api.getPackage();
+        return type.getPackage() == anyApiType.getPackage();
     }
 
     private Stream<Class<?>> apiClasses(Class<?> type) {

@@ -21,7 +21,7 @@ public final class MemberLookup {
 
     private final ClassLoader loader;
     private final Map<String, Class<?>> types = new HashMap<>();
-    private final Map<Class<?>, Map<String, List<Executable>>> found = new HashMap<>();
+    private final Map<Class<?>, Map<String, List<Executable>>> overloadsByOwner = new HashMap<>();
 
     public MemberLookup(ClassLoader loader) {
         this.loader = loader;
@@ -48,7 +48,8 @@ public final class MemberLookup {
 
     /** The methods or constructors that the call could mean. Those with the reference's parameters come first. */
     public List<Executable> overloads(Class<?> owner, Term call) {
-        return found.computeIfAbsent(owner, first -> new HashMap<>())
+        return overloadsByOwner
+                .computeIfAbsent(owner, first -> new HashMap<>())
                 .computeIfAbsent(call.text(), first -> search(owner, call));
     }
 

@@ -33,7 +33,6 @@ public enum OutputLeniency {
         return source;
     }
 
-    /** Normalises the output by applying each leniency. */
     public static String apply(List<OutputLeniency> ignored, String output) {
         String rest = output;
         for (OutputLeniency one : ignored) {

@@ -8,9 +8,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A call sequence with the reference's results. It ends before the first call that was impossible or was stopped.
- *
- * @param probes the coverage of the run
+ * A call sequence with the reference's results, its coverage ({@code probes}) and its step count. It ends before the
+ * first call that was impossible or was stopped.
  */
 public record Playback(Sequence sequence, BitSet probes, long steps) {
 

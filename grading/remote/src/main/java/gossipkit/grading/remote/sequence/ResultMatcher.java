@@ -91,6 +91,7 @@ public final class ResultMatcher {
         return same;
     }
 
+    /** Compares the size, and looks up the elements that {@code equals} can compare. The others only count. */
     private boolean matchInAnyOrder(Term expected, Collection<?> actual) throws ReflectiveOperationException {
         Term exact =
                 expected.with(expected.parts().stream().filter(Term::isExact).toList());

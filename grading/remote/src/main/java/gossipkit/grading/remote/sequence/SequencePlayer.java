@@ -44,9 +44,9 @@ public final class SequencePlayer {
         try {
             Object result = evaluator.call(call, parts);
             evaluator.define(statement.id(), result);
-            Object specified =
+            Object resultOrSign =
                     result instanceof Integer order && call.isComparison() ? (Object) Integer.signum(order) : result;
-            return new Effect(specified, null, printed(), arguments);
+            return new Effect(resultOrSign, null, printed(), arguments);
         } catch (InvocationTargetException e) {
             return new Effect(Void.class, e.getCause(), printed(), arguments);
         }
@@ -59,13 +59,13 @@ public final class SequencePlayer {
     /** Makes the call, and returns the statement with its result as the expected one; empty if it is impossible. */
     public Optional<Statement> observe(Statement statement) {
         try {
-            return Optional.of(expecting(statement, play(statement)));
+            return Optional.of(withExpectations(statement, play(statement)));
         } catch (ReflectiveOperationException | RuntimeException | Error invalidInput) {
             return Optional.empty();
         }
     }
 
-    private Statement expecting(Statement statement, Effect effect) {
+    private Statement withExpectations(Statement statement, Effect effect) {
         Term call = statement.call();
         if (effect.thrown() != null) {
             return new Statement(
@@ -75,7 +75,7 @@ public final class SequencePlayer {
         }
         Term result = call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : read(effect.result());
         // Long output is truncated. A character takes up to three bytes, and so does a line end on Windows.
-        boolean isWhole = effect.printed().length() * 3 < Limits.PRINTED_BYTES_OF_CALL;
+        boolean isUncut = effect.printed().length() * 3 < Limits.PRINTED_BYTES_OF_CALL;
         List<Term> arguments = new ArrayList<>();
         for (int index = 0; call.returnsNothing() && index < effect.arguments().size(); index++) {
             arguments.add(
@@ -84,18 +84,14 @@ public final class SequencePlayer {
                             : Term.ANY);
         }
         return new Statement(
-                statement.id(), call, result, isWhole ? LiteralTerms.of(effect.printed()) : Term.ANY, arguments);
+                statement.id(), call, result, isUncut ? LiteralTerms.of(effect.printed()) : Term.ANY, arguments);
     }
 
     private Term read(Object value) {
         return value == Void.class ? Term.ANY : new TermReader(unknown -> null, settings.constructors()).read(value);
     }
 
-    /**
-     * Makes the call, and compares its answer with the expected one.
-     *
-     * @param describe whether to write the answer even if it is the expected one
-     */
+    /** Makes the call and compares its answer. With {@code describe}, even a matching answer is put into words. */
     public SequenceComparison compare(Statement expected, boolean describe) {
         try {
             Effect effect = play(expected);
@@ -130,7 +126,7 @@ public final class SequencePlayer {
         ResultMatcher matcher = new ResultMatcher(evaluator, settings.tolerance());
         boolean same = matcher.matches(expected.result(), effect.result())
                 && (expected.printed().kind() == Kind.ANY
-                        || compared(expected.printed().text()).equals(compared(effect.printed())));
+                        || normalised(expected.printed().text()).equals(normalised(effect.printed())));
         for (int index = 0; same && index < expected.arguments().size(); index++) {
             same = matcher.matches(
                     expected.arguments().get(index), effect.arguments().get(index));
@@ -138,7 +134,7 @@ public final class SequencePlayer {
         return same;
     }
 
-    private String compared(String printed) {
+    private String normalised(String printed) {
         return OutputLeniency.apply(settings.ignored(), printed);
     }
 
@@ -149,6 +145,7 @@ public final class SequencePlayer {
                                 type -> type.getName().equals(expected.result().type()));
     }
 
+    /** Describes a call's effect for a report, such as {@code returns 3, and prints "x"}. */
     private String text(Statement expected, Effect effect) {
         if (effect.thrown() != null) {
             return "throws " + text.apply(effect.thrown().getClass());
@@ -162,7 +159,7 @@ public final class SequencePlayer {
             all.add("returns " + text.apply(effect.result()));
         }
         if (expected.printed().kind() != Kind.ANY) {
-            all.add("prints " + text.apply(compared(effect.printed())));
+            all.add("prints " + text.apply(normalised(effect.printed())));
         }
         for (int index = 0; index < expected.arguments().size(); index++) {
             if (expected.arguments().get(index).kind() != Kind.ANY) {

@@ -13,11 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Records the traced calls of tests as {@link Sequence}s. An argument with no Java expression is kept as opaque. */
+/**
+ * Records traced calls as one {@link Sequence} for each case: a test, or one of its rows or tries. An argument that
+ * cannot be written as a Java expression is recorded by its class alone.
+ */
 public final class SequenceRecorder {
 
     private static final int CALLS_OF_CASE_MAX = 100;
-    private static final int SIZE_OF_CASE_MAX = 30_000;
+    private static final int CHARS_OF_CASE_MAX = 30_000;
     private static final int CASES_OF_TEST_MAX = 60;
     private static final int ELEMENTS_MAX = 10;
     private static final Term LIST_GET = Term.of(Kind.CALL, "java.util.List").withText("get(I)Ljava/lang/Object;");
@@ -26,23 +29,22 @@ public final class SequenceRecorder {
 
     private final Map<Object, Term> expressions = new IdentityHashMap<>();
     private final Map<Integer, SortedMap<Integer, Statement>> caseOfStatement = new HashMap<>();
-    private final Map<Object, Integer> casesOfTest = new HashMap<>();
+    private final Map<Object, Integer> caseCountByTest = new HashMap<>();
     private final List<Sequence> sequences = new ArrayList<>();
     private final Set<Term> membersOfCase = new HashSet<>();
     private SortedMap<Integer, Statement> statements = new TreeMap<>();
-    private int sizeOfCase;
+    private int charsOfCase;
 
     /**
      * Returns the term of a call that begins; empty if a long test repeats a method that is already recorded.
-     *
-     * @param target the object, or the class for a constructor or a static method
+     * {@code target} is the object, or the class for a constructor or a static method.
      */
     public synchronized Optional<Term> begin(Object target, String method, String descriptor, Object[] arguments) {
         Term member = target instanceof Class<?> owner
                 ? Term.of(method.equals("<init>") ? Kind.NEW : Kind.STATIC_CALL, owner.getName())
                 : Term.of(Kind.CALL, target.getClass().getName());
         Term call = member.withText(method + descriptor);
-        if (!membersOfCase.add(call) && (statements.size() >= CALLS_OF_CASE_MAX || sizeOfCase >= SIZE_OF_CASE_MAX)) {
+        if (!membersOfCase.add(call) && (statements.size() >= CALLS_OF_CASE_MAX || charsOfCase >= CHARS_OF_CASE_MAX)) {
             return Optional.empty();
         }
         return Optional.of(call.with(
@@ -80,20 +82,19 @@ public final class SequenceRecorder {
                 .forEach(used -> statements.putAll(caseOfStatement.get(used.id())));
         statements.put(statement.id(), statement);
         caseOfStatement.put(statement.id(), statements);
-        sizeOfCase += call.nodes()
+        charsOfCase += call.nodes()
                 .mapToInt(node -> node.type().length() + node.text().length())
                 .sum();
         return statement.id();
     }
 
-    /** Ends a test, or one of its rows or tries. */
     public synchronized void endCase(Object test) {
-        if (!statements.isEmpty() && casesOfTest.merge(test, 1, Integer::sum) <= CASES_OF_TEST_MAX) {
+        if (!statements.isEmpty() && caseCountByTest.merge(test, 1, Integer::sum) <= CASES_OF_TEST_MAX) {
             sequences.add(new Sequence(List.copyOf(statements.values())));
         }
         statements = new TreeMap<>();
         membersOfCase.clear();
-        sizeOfCase = 0;
+        charsOfCase = 0;
     }
 
     public synchronized List<Sequence> sequences() {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  *
  * @param id the number by which later statements use its result
  * @param printed its standard output
- * @param arguments their contents after the call; empty if none is asserted
+ * @param arguments the contents of its arguments after the call; empty if none is asserted
  */
 public record Statement(int id, Term call, Term result, Term printed, List<Term> arguments) {
 

@@ -26,13 +26,13 @@ import java.util.Optional;
 final class TermEvaluator {
 
     private final MemberLookup members;
-    private final boolean otherOrder;
+    private final boolean reversesOrder;
     private final Map<Integer, Object> variables = new HashMap<>();
 
-    /** @param otherOrder whether to reverse unmodifiable sets and maps, whose order differs between runs of a real JVM */
-    TermEvaluator(MemberLookup members, boolean otherOrder) {
+    /** @param reversesOrder whether to reverse maps and unmodifiable sets, whose order may differ between JVM runs */
+    TermEvaluator(MemberLookup members, boolean reversesOrder) {
         this.members = members;
-        this.otherOrder = otherOrder;
+        this.reversesOrder = reversesOrder;
     }
 
     void define(int id, Object value) {
@@ -86,11 +86,12 @@ final class TermEvaluator {
         return array;
     }
 
+    /** Builds a collection of the term's class, or an unmodifiable one if the term names no class. */
     private Object collection(Term term, List<Object> elements) throws ReflectiveOperationException {
         if (term.type().equals(Arrays.class.getName())) {
             return Arrays.asList(elements.toArray());
         }
-        if (otherOrder
+        if (reversesOrder
                 && (term.kind() == Kind.MAP
                         || term.kind() == Kind.SET && term.type().isEmpty())) {
             Collections.reverse(elements);

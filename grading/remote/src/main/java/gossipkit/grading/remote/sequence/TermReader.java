@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Converts one argument or result of a call to a {@link Term}. A value too large to read in a test is opaque. */
+/** Converts an argument or result to a {@link Term}. A value too large for a test is opaque: only its class is kept. */
 final class TermReader {
 
     private static final int PARTS_MAX = 400;
@@ -43,16 +43,13 @@ final class TermReader {
             LinkedHashMap.class,
             TreeMap.class);
 
-    private final Function<Object, Term> known;
+    private final Function<Object, Term> expressionOf;
     private final List<String> constructors;
-    private int room = PARTS_MAX;
+    private int partsLeft = PARTS_MAX;
 
-    /**
-     * @param known gives the expression that created an object, or null
-     * @param constructors as in {@link PlaySettings}
-     */
-    TermReader(Function<Object, Term> known, List<String> constructors) {
-        this.known = known;
+    /** {@code expressionOf} gives the term that made an object, or null. See {@link PlaySettings#constructors}. */
+    TermReader(Function<Object, Term> expressionOf, List<String> constructors) {
+        this.expressionOf = expressionOf;
         this.constructors = constructors;
     }
 
@@ -66,8 +63,8 @@ final class TermReader {
         if (value == null) {
             return Term.NULL;
         }
-        Term term = --room < 0 ? object(value) : contents(value);
-        return room < 0 || term.text().length() > CHARS_MAX ? object(value) : term;
+        Term term = --partsLeft < 0 ? opaque(value) : contents(value);
+        return partsLeft < 0 || term.text().length() > CHARS_MAX ? opaque(value) : term;
     }
 
     private Term contents(Object value) {
@@ -75,20 +72,20 @@ final class TermReader {
             return LiteralTerms.of(value);
         } else if (value.getClass().isArray()) {
             return Term.of(Kind.ARRAY, value.getClass().getComponentType().getName())
-                    .with(all(elementsOf(value).stream()));
+                    .with(readAll(elementsOf(value).stream()));
         } else if (isOfExercise(value)) {
-            return Optional.ofNullable(known.apply(value)).orElseGet(() -> constructed(value));
+            return Optional.ofNullable(expressionOf.apply(value)).orElseGet(() -> constructed(value));
         } else if (value instanceof Collection<?> elements) {
             Kind kind = value instanceof List ? Kind.LIST : value instanceof Set ? Kind.SET : Kind.BAG;
-            return collection(kind, value, all(elements.stream()));
+            return collection(kind, value, readAll(elements.stream()));
         } else if (value instanceof Map<?, ?> map) {
-            return collection(Kind.MAP, value, all(map.entrySet().stream()));
+            return collection(Kind.MAP, value, readAll(map.entrySet().stream()));
         } else if (value instanceof Map.Entry<?, ?> entry) {
-            return Term.of(Kind.ENTRY, "").with(all(Stream.of(entry.getKey(), entry.getValue())));
+            return Term.of(Kind.ENTRY, "").with(readAll(Stream.of(entry.getKey(), entry.getValue())));
         } else if (value instanceof Optional<?> optional) {
-            return Term.of(Kind.OPTIONAL, "").with(all(optional.stream()));
+            return Term.of(Kind.OPTIONAL, "").with(readAll(optional.stream()));
         }
-        return object(value);
+        return opaque(value);
     }
 
     /** A view of an array of any type. */
@@ -106,7 +103,7 @@ final class TermReader {
         };
     }
 
-    private List<Term> all(Stream<?> values) {
+    private List<Term> readAll(Stream<?> values) {
         return values.limit(PARTS_MAX).map(this::read).toList();
     }
 
@@ -137,10 +134,10 @@ final class TermReader {
                         type.getName() + MemberLookup.of(type, one).descriptor()))
                 .sorted(Comparator.comparing(Constructor::toString))
                 .flatMap(one -> argumentsFor(one, value).stream()
-                        .map(arguments -> MemberLookup.of(type, one).with(all(arguments.stream()))))
+                        .map(arguments -> MemberLookup.of(type, one).with(readAll(arguments.stream()))))
                 .filter(term -> type.isRecord() || term.isExact())
                 .findFirst()
-                .orElse(object(value));
+                .orElse(opaque(value));
     }
 
     private static Optional<List<Object>> argumentsFor(Constructor<?> constructor, Object value) {
@@ -167,7 +164,7 @@ final class TermReader {
         }
     }
 
-    private static Term object(Object value) {
+    private static Term opaque(Object value) {
         return Term.of(
                 Kind.OBJECT, value.getClass().isHidden() ? "" : value.getClass().getName());
     }

@@ -14,7 +14,7 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
      * @param stepsOfFreeHeap after this many steps, a call is stopped if its data is about to fill the heap
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param rows how many rows earn points of their own, or 0 if all must pass
-     * @param timed whether a timeout covers the test or a part of it. No other test can use up its limits
+     * @param timed whether a timeout covers the test or a part of it; if so, other tests cannot use up its limits
      * @param timeoutMillis the timeout of the whole test method, or 0
      * @param untimedSteps the limit of a call that no timeout covers
      * @param slowdown how many times slower than plain Java this process may be
@@ -29,7 +29,6 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
             long untimedSteps,
             int slowdown) {}
 
-    /** Limits for a run that awards no points. */
     public CallLimits(long steps, long calls) {
         this(steps, calls, Optional.empty());
     }

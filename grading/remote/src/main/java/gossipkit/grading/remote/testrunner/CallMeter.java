@@ -29,7 +29,7 @@ public final class CallMeter {
     private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
 
     private final CallLimits limits;
-    private final EndlessCall over = new EndlessCall("the test is over");
+    private final EndlessCall testOver = new EndlessCall("the test is over");
     private final CallTrace trace = new CallTrace();
     private long steps;
     private long stepsOfCallMax;
@@ -52,9 +52,9 @@ public final class CallMeter {
         return current;
     }
 
-    /** Makes this the current meter, even after {@link #end}. */
+    /** Makes this the current meter, even after {@link #end}. If rows earn points, also clears an exceeded limit. */
     void resume() {
-        stop = stop == over || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
+        stop = stop == testOver || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
         scope = null;
         PausableSteps.setPaused(false);
         Steps.begin(untimedSteps());
@@ -73,7 +73,7 @@ public final class CallMeter {
 
     /** A test method calls this before it returns. */
     public static void endMethod() {
-        current.moveTo(null);
+        current.switchScope(null);
     }
 
     /** Replaces {@code assertTimeout} in tests. */
@@ -92,20 +92,20 @@ public final class CallMeter {
         try {
             return work.get();
         } finally {
-            meter.moveTo(outer);
+            meter.switchScope(outer);
         }
     }
 
     private void beginScope(Duration timeout) {
         if (timeout.toMillis() > 0 && limits.grading().isPresent()) {
-            moveTo(new TimedScope(timeout.toMillis(), limits, steps + Steps.taken()));
+            switchScope(new TimedScope(timeout.toMillis(), limits, steps + Steps.taken()));
         }
     }
 
     /** @param next null where no timeout applies */
-    private synchronized void moveTo(TimedScope next) {
+    private synchronized void switchScope(TimedScope next) {
         if (next != scope && isCurrent()) {
-            countCall();
+            chargeLastCall();
             scope = next;
             // Each switch discards compiled code, so a pause lasts through the lambdas inside a timed method.
             PausableSteps.setPaused(PausableSteps.isPaused() && next != null && stop == null);
@@ -136,7 +136,7 @@ public final class CallMeter {
     public static void beforeCall(String line) {
         CallMeter meter = current;
         meter.trace.testContinues();
-        meter.countCall();
+        meter.chargeLastCall();
         if (meter.stop != null) {
             PausableSteps.setPaused(false);
             throw AsItIs.thrown(meter.stop);
@@ -161,6 +161,7 @@ public final class CallMeter {
         return current.trace;
     }
 
+    /** An exceeded limit or a forbidden call halts the test. Any other reason only makes it fail. */
     static void stop(Throwable reason) {
         if (!(reason instanceof EndlessCall || reason instanceof ForbiddenCall)) {
             current.failure = current.stopped().orElse(reason);
@@ -176,7 +177,7 @@ public final class CallMeter {
         current.callsOfCase = 0;
     }
 
-    private void countCall() {
+    private void chargeLastCall() {
         if (stop != null) {
             return;
         }
@@ -230,8 +231,8 @@ public final class CallMeter {
     /** Ends the run, and with it the threads that the test has left: they would spend the steps of the next run. */
     void end() {
         addSteps(Steps.renew());
-        stop(over);
-        moveTo(null);
+        stop(testOver);
+        switchScope(null);
         Steps.spendAll();
         TestThreads.others().forEach(Thread::interrupt);
         TestThreads.awaitIdle(THREADS_END_WITHIN);

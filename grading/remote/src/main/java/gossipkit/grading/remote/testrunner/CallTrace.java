@@ -38,7 +38,7 @@ public final class CallTrace {
         private boolean isConstructor;
         private String text;
         private Object[] arguments;
-        private List<String> before;
+        private List<String> argumentsBefore;
         private Throwable thrown;
         private Optional<Term> term = Optional.empty();
     }
@@ -69,7 +69,7 @@ public final class CallTrace {
         }
         Call call = new Call();
         call.isConstructor = method.equals("<init>");
-        boolean shown = callable && !isIncidental(method);
+        boolean shown = callable && !isCalledByLibrary(method);
         if (shown) {
             trace.begin(call, target, method, arguments);
         }
@@ -102,7 +102,7 @@ public final class CallTrace {
     }
 
     /** Whether a library, not the test, calls equals, hashCode or toString. The number of such calls varies by JDK. */
-    private static boolean isIncidental(String method) {
+    private static boolean isCalledByLibrary(String method) {
         if (!List.of("equals", "hashCode", "toString").contains(method)) {
             return false;
         }
@@ -121,8 +121,8 @@ public final class CallTrace {
         concurrent |= Thread.currentThread() != testThread;
         String name = call.isConstructor ? "new " + values.name(target) : values.name(target) + "." + method;
         call.arguments = arguments;
-        call.before = Stream.of(arguments).map(this::text).toList();
-        call.text = name + "(" + String.join(", ", call.before) + ")";
+        call.argumentsBefore = Stream.of(arguments).map(this::text).toList();
+        call.text = name + "(" + String.join(", ", call.argumentsBefore) + ")";
         if (++calls == debuggedCall) {
             DebugStop.inNextMethod();
         }
@@ -144,7 +144,7 @@ public final class CallTrace {
         }
         for (int i = 0; i < call.arguments.length && problem.isEmpty() && calls < DETAILED_CALLS_MAX; i++) {
             String after = text(call.arguments[i]);
-            if (!after.equals(call.before.get(i))) {
+            if (!after.equals(call.argumentsBefore.get(i))) {
                 line.append("; argument " + (i + 1) + " is now " + after);
             }
         }
@@ -166,7 +166,7 @@ public final class CallTrace {
         }
     }
 
-    /** Ends a test, a row or a try. The first one that fails is kept, or else the last one with a call. */
+    /** Ends a case: a test, a row or a try. Keeps the trace of the first that fails, else of the last with a call. */
     synchronized void endCase(boolean fails) {
         testContinues();
         if (isRecording()) {

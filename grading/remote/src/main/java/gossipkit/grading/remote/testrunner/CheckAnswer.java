@@ -41,7 +41,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
     }
 
     /**
-     * How the run ended.
+     * How a test ended, with the details of its failure.
      *
      * @param file the file of the submission that threw, or empty
      * @param exception the simple name of what the submission threw
@@ -73,9 +73,9 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
     }
 
     /**
-     * The calls of one case of a traced test.
+     * The calls of one case (row or try) of a traced test.
      *
-     * @param before how many calls its earlier cases have made
+     * @param before how many calls the test's earlier cases have made
      * @param lines the last calls, with arguments and results; none if other threads made calls too
      */
     public record Trace(int before, int calls, List<String> lines) {

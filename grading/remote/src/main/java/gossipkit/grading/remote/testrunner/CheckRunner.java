@@ -31,8 +31,8 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 /** Runs tests of one class of an imported lab on a submission, in a new class loader, in or outside the sandbox. */
 public final class CheckRunner {
 
-    private static final Map<TestName, Integer> DEBUGGED = new ConcurrentHashMap<>();
-    private static final Map<LinkedClasses, LongCallLimiter> LONG_CALLS =
+    private static final Map<TestName, Integer> CALL_TO_DEBUG = new ConcurrentHashMap<>();
+    private static final Map<LinkedClasses, LongCallLimiter> LIMITERS =
             Collections.synchronizedMap(new WeakHashMap<>());
     private static volatile CheckRunner current;
 
@@ -50,9 +50,9 @@ public final class CheckRunner {
         List<RunningCheck> checks = requests.stream()
                 .map(request -> new RunningCheck(request, new EndingDescriber(loader)))
                 .toList();
-        checks.forEach(
-                check -> Optional.ofNullable(DEBUGGED.remove(check.request().test()))
-                        .ifPresent(check.meter().trace()::debug));
+        checks.forEach(check -> Optional.ofNullable(
+                        CALL_TO_DEBUG.remove(check.request().test()))
+                .ifPresent(check.meter().trace()::debug));
         this.watch = new SlowCallWatch(new EndingDescriber(loader), longCalls, progress);
         this.turns = new CheckTurns(checks, Printed.install(), watch);
     }
@@ -74,7 +74,7 @@ public final class CheckRunner {
                 libraries,
                 request.traced());
         Runnable restore = saveJvmState();
-        LongCallLimiter longCalls = LONG_CALLS.computeIfAbsent(subject, first -> new LongCallLimiter());
+        LongCallLimiter longCalls = LIMITERS.computeIfAbsent(subject, first -> new LongCallLimiter());
         CheckRunner runner = new CheckRunner(loader, longCalls, requests, progress);
         try {
             subject.resetLocale();
@@ -90,9 +90,10 @@ public final class CheckRunner {
 
     /** Makes a debugger stop in the next run of that test, which must be traced. Calls count from 1. */
     public static void debug(TestName test, int call) {
-        DEBUGGED.put(test, call);
+        CALL_TO_DEBUG.put(test, call);
     }
 
+    /** Returns an action that restores the standard streams, the locale and the context class loader. */
     static Runnable saveJvmState() {
         InputStream in = System.in;
         PrintStream out = System.out;

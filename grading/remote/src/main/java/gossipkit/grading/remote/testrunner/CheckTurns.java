@@ -30,7 +30,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
     private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
 
-    private final Set<RunningCheck> found = new HashSet<>();
+    private final Set<RunningCheck> discovered = new HashSet<>();
     private final Set<UniqueId> unfinished = new HashSet<>();
     private volatile RunningCheck current;
 
@@ -50,13 +50,13 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         TestName first = current.request().test();
         try {
             if (checks.size() == 1) {
-                found.add(current);
+                discovered.add(current);
                 first.execute(this);
             } else {
                 first.executeClass(this, this);
             }
-        } catch (Throwable pastTheEngine) {
-            current.fail(pastTheEngine, "");
+        } catch (Throwable uncaughtByJunit) {
+            current.fail(uncaughtByJunit, "");
         }
         if (!unfinished.isEmpty() || pending.containsValue(current)) {
             current.skip();
@@ -70,13 +70,13 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         Optional<RunningCheck> check =
                 checks.stream().filter(one -> one.request().test().names(test)).findFirst();
         check.ifPresent(one -> pending.put(test.getUniqueId(), one));
-        check.ifPresent(found::add);
+        check.ifPresent(discovered::add);
         return FilterResult.includedIf(check.isPresent());
     }
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
-        pending.values().stream().findFirst().ifPresent(this::turnTo);
+        pending.values().stream().findFirst().ifPresent(this::switchTurnTo);
     }
 
     @Override
@@ -88,7 +88,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier test) {
         unfinished.add(test.getUniqueIdObject());
-        turnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
+        switchTurnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
         if (test.isTest() && current.hasEndedTimedRow()) {
             // Under JUnit, each row has the whole timeout.
             announce(current);
@@ -99,7 +99,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        ended(test, RunningCheck::skip);
+        deliverResult(test, RunningCheck::skip);
     }
 
     @Override
@@ -108,7 +108,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         if (unfinished.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
             current.skip();
         }
-        ended(test, check -> check.finished(test, result));
+        deliverResult(test, check -> check.finished(test, result));
         unfinished.remove(id);
         if (test.isTest() && current.needsNewTurn()) {
             endTurn();
@@ -117,7 +117,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     /** If the set-up of a class fails, JUnit says nothing of its tests. They all get the result of the class. */
-    private void ended(TestIdentifier test, Consumer<RunningCheck> result) {
+    private void deliverResult(TestIdentifier test, Consumer<RunningCheck> result) {
         UniqueId id = test.getUniqueIdObject();
         List<UniqueId> methods = pendingIn(id);
         boolean isRow = pending.keySet().stream().anyMatch(id::hasPrefix);
@@ -126,20 +126,20 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
             result.accept(current);
         }
         for (UniqueId method : methods) {
-            turnTo(pending.get(method));
+            switchTurnTo(pending.get(method));
             result.accept(pending.remove(method));
         }
         test.getParentIdObject()
                 .flatMap(parent -> pendingIn(parent).stream().findFirst())
                 .map(pending::get)
-                .ifPresent(this::turnTo);
+                .ifPresent(this::switchTurnTo);
     }
 
     private List<UniqueId> pendingIn(UniqueId container) {
         return pending.keySet().stream().filter(id -> id.hasPrefix(container)).toList();
     }
 
-    private void turnTo(RunningCheck next) {
+    private void switchTurnTo(RunningCheck next) {
         if (next != current) {
             endTurn();
             if (!pending.containsValue(current)) {
@@ -173,7 +173,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     private void answer() {
-        if (found.contains(current)) {
+        if (discovered.contains(current)) {
             progress.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
         }
     }

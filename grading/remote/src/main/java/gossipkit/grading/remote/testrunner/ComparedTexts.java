@@ -13,8 +13,8 @@ import org.opentest4j.AssertionFailedError;
  * @param remark what the message says before it quotes the texts
  */
 record ComparedTexts(String remark, String expected, String found) {
-    /** Only some labs have these classes, and Truth extends the first. Their messages shorten the texts. */
-    private static final Set<String> WITH_GETTERS =
+    /** Their messages shorten the texts. Named as strings, since only some labs have them. Truth extends one. */
+    private static final Set<String> FAILURES_WITH_GETTERS =
             Set.of("org.junit.ComparisonFailure", "junit.framework.ComparisonFailure");
 
     private static final Pattern END_OF_REMARK = Pattern.compile("(?m)expected:<|^expected *:|^diff\\b");
@@ -26,10 +26,11 @@ record ComparedTexts(String remark, String expected, String found) {
         String message = Objects.requireNonNullElse(thrown.getMessage(), "");
         if (thrown instanceof AssertionFailedError failed && failed.isExpectedDefined() && failed.isActualDefined()) {
             return ofJupiterOrAssertJ(failed, message);
-        } else if (WITH_GETTERS.contains(thrown.getClass().getName())
-                || WITH_GETTERS.contains(thrown.getClass().getSuperclass().getName())) {
-            return get(thrown, "getExpected")
-                    .flatMap(expected -> get(thrown, "getActual")
+        } else if (FAILURES_WITH_GETTERS.contains(thrown.getClass().getName())
+                || FAILURES_WITH_GETTERS.contains(
+                        thrown.getClass().getSuperclass().getName())) {
+            return callGetter(thrown, "getExpected")
+                    .flatMap(expected -> callGetter(thrown, "getActual")
                             .map(found -> new ComparedTexts(END_OF_REMARK.split(message, 2)[0], expected, found)));
         }
         Matcher quoted = HAMCREST.matcher(message);
@@ -66,7 +67,7 @@ record ComparedTexts(String remark, String expected, String found) {
                 .map(text -> text.substring(1, text.length() - 1));
     }
 
-    private static Optional<String> get(Throwable thrown, String getter) {
+    private static Optional<String> callGetter(Throwable thrown, String getter) {
         try {
             return Optional.ofNullable(
                     (String) thrown.getClass().getMethod(getter).invoke(thrown));

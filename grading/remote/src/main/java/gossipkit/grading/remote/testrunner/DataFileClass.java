@@ -21,7 +21,7 @@ public final class DataFileClass {
     private static final String PREFIX = "data-";
 
     /** A constant has at most 65,535 bytes, and a character of Latin-1 takes one or two. */
-    private static final int CONSTANT_CHARS = 30_000;
+    private static final int CHARS_PER_CONSTANT = 30_000;
 
     private DataFileClass() {}
 
@@ -30,8 +30,8 @@ public final class DataFileClass {
         String name = PREFIX + UUID.nameUUIDFromBytes(content);
         ClassWriter writer = new ClassWriter(0);
         writer.visit(Opcodes.V17, Opcodes.ACC_FINAL, name, null, "java/lang/Object", null);
-        for (int start = 0; start < content.length; start += CONSTANT_CHARS) {
-            int length = Math.min(CONSTANT_CHARS, content.length - start);
+        for (int start = 0; start < content.length; start += CHARS_PER_CONSTANT) {
+            int length = Math.min(CHARS_PER_CONSTANT, content.length - start);
             String part = new String(content, start, length, StandardCharsets.ISO_8859_1);
             writer.visitField(Opcodes.ACC_STATIC, "from" + start, "Ljava/lang/String;", null, part);
         }

@@ -19,17 +19,15 @@ import java.util.stream.Stream;
 /** Turns the exception that ended a test into an {@link Ending}. It may run submitted code, so steps must count. */
 record EndingDescriber(TestLoader loader) {
     private static final int CAUSES_MAX = 20;
-    /** The kit's replacements for parts of the JDK. Its hash tables pass most calls on, so only their ordering is slower. */
+    /** The kit's replacements for the JDK, except its hash tables, which pass most calls on and are not slower. */
     private static final Pattern SLOWER_IN_KIT = Pattern.compile(
             "gossipkit.(tests.purity|grading.(?!.*(Steps|OrderedHashMap|OrderedHashSet)$))|com.google.common.jimfs");
 
     private static final int CHARS_MAX = 20_000;
 
     /**
-     * Describes a failure.
-     *
      * @param lastLine the test's last call, for a failure whose stack trace does not show the test
-     * @param testCase the name of the case, or empty
+     * @param testCase the name of the row, or empty
      * @param sample the arguments of a property
      */
     Ending of(Throwable thrown, String lastLine, String testCase, List<Object> sample) {
@@ -40,7 +38,7 @@ record EndingDescriber(TestLoader loader) {
                     .orElse(lastLine);
             String inCase = sample.isEmpty() ? testCase : Arrays.deepToString(sample.toArray());
             return describe(thrown, new TestPlace(cut(line), cut(inCase)));
-        } catch (Throwable hostile) {
+        } catch (Throwable cannotBePrinted) {
             return sample.isEmpty()
                     ? Ending.of(
                             Kind.CRASHED,
@@ -50,6 +48,7 @@ record EndingDescriber(TestLoader loader) {
         }
     }
 
+    /** Names the first exception in the chain of causes that came through the learner's code, if there is one. */
     private Ending describe(Throwable thrown, TestPlace testPlace) throws Throwable {
         if (thrown instanceof ForbiddenCall) {
             return Ending.of(Kind.FORBIDDEN, thrown.getMessage(), TestPlace.NONE);
@@ -111,7 +110,7 @@ record EndingDescriber(TestLoader loader) {
                 TextDifference.of(thrown));
     }
 
-    /** The call of the submission that is running on that stack. */
+    /** The outermost call of the submission on that stack, with the line that it is running, and the test's line. */
     SlowCall callIn(StackTraceElement[] stack) {
         List<StackTraceElement> own = frames(stack, loader::isWrittenByLearner).toList();
         return new SlowCall(

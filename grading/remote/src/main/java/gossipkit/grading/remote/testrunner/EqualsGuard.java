@@ -25,7 +25,7 @@ import org.objectweb.asm.commons.Method;
  */
 public final class EqualsGuard extends ClassVisitor {
     /** The JDK defines equality for these types, even if a test or a library implements them. */
-    private static final List<Class<?>> VALUES =
+    private static final List<Class<?>> JDK_EQUALITY_TYPES =
             List.of(Enum.class, List.class, Set.class, Map.class, File.class, Path.class);
 
     private static final Type GUARD = Type.getType(EqualsGuard.class);
@@ -60,7 +60,7 @@ public final class EqualsGuard extends ClassVisitor {
         if (type.getClassLoader() instanceof SubmissionScope scope && scope.isOfSubmission(type.getName())) {
             return other instanceof Enum;
         }
-        return type.getModule().isNamed() || VALUES.stream().anyMatch(value -> value.isInstance(other));
+        return type.getModule().isNamed() || JDK_EQUALITY_TYPES.stream().anyMatch(value -> value.isInstance(other));
     }
 
     private static boolean isEqual(Object own, Object other) {

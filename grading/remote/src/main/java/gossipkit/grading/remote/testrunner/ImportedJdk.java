@@ -21,7 +21,7 @@ import java.util.TimeZone;
 public final class ImportedJdk {
 
     /** The JDK puts a two-digit year into the 100 years that began this many years ago. */
-    private static final int CENTURY_AGE = 80;
+    private static final int TWO_DIGIT_YEAR_LOOKBACK = 80;
 
     /** The arguments of a {@code GregorianCalendar}. */
     public record Moment(int year, int month, int day, int hour, int minute, int second) {}
@@ -113,7 +113,7 @@ public final class ImportedJdk {
     public static Date parse(DateFormat format, String text) throws ParseException {
         if (format instanceof SimpleDateFormat simple && followsRealClock(simple)) {
             Calendar start = calendar();
-            start.add(Calendar.YEAR, -CENTURY_AGE);
+            start.add(Calendar.YEAR, -TWO_DIGIT_YEAR_LOOKBACK);
             simple.set2DigitYearStart(start.getTime());
         }
         return format.parse(text);

@@ -39,26 +39,26 @@ final class Junit4Tests {
 
     /** The id of the method that has run; for a test of another engine, its own id. */
     static UniqueId idOf(TestIdentifier test) {
-        return owns(test.getUniqueIdObject()) && test.getSource().orElse(null) instanceof MethodSource source
+        return isVintageId(test.getUniqueIdObject()) && test.getSource().orElse(null) instanceof MethodSource source
                 ? idOf(source.getClassName(), source.getMethodName())
                 : test.getUniqueIdObject();
     }
 
     /** Selects the test with that id, of any engine. */
     static DiscoverySelector select(UniqueId id) {
-        return owns(id)
+        return isVintageId(id)
                 ? DiscoverySelectors.selectMethod(
                         id.getSegments().get(1).getValue(), id.getLastSegment().getValue())
                 : DiscoverySelectors.selectUniqueId(id);
     }
 
     static boolean isRow(TestIdentifier test) {
-        return owns(test.getUniqueIdObject())
+        return isVintageId(test.getUniqueIdObject())
                 && test.isTest()
                 && test.getDisplayName().endsWith("]");
     }
 
-    private static boolean owns(UniqueId id) {
+    private static boolean isVintageId(UniqueId id) {
         return id.hasPrefix(UniqueId.forEngine(ENGINE));
     }
 }

@@ -24,7 +24,7 @@ public final class LibraryGuards {
 
     private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
-    private static final Set<Class<?>> VALUES = Set.of(
+    private static final Set<Class<?>> VALUE_TYPES = Set.of(
             Boolean.class,
             Byte.class,
             Character.class,
@@ -47,8 +47,8 @@ public final class LibraryGuards {
     /** The packages of the API types and of the simulator. */
     private static final Pattern PACKAGES_OF_LABS = Pattern.compile("gossipkit\\.\\w+");
 
-    /** The mockable JDK types. A mock skips constructors and may claim anything, such as a parallel stream. */
-    private static final Pattern MOCKED_OF_JDK = Pattern.compile(
+    /** Only a few, since a mock skips constructors and may claim anything, such as a parallel stream. */
+    private static final Pattern MOCKABLE_JDK_TYPES = Pattern.compile(
             "java\\.(lang\\.(Object|Runnable|Iterable|Comparable|Appendable|AutoCloseable)|time\\.(Clock|InstantSource)"
                     + "|io\\.(Closeable|(Buffered|Print)?(Reader|Writer|(In|Out)putStream|Stream))"
                     + "|util\\.(function\\..*|concurrent\\.Callable|Random|random\\.RandomGenerator|(List)?Iterator|Comparator))");
@@ -64,9 +64,9 @@ public final class LibraryGuards {
     public static Class<?> conversion(Class<?> type) {
         boolean isValue = type.isPrimitive()
                 || type.isEnum()
-                || VALUES.contains(type)
+                || VALUE_TYPES.contains(type)
                 || type.getPackageName().equals("java.time");
-        if (!isValue && !isOwn(type) && !isOfLab(type)) {
+        if (!isValue && !isTestOrGivenClass(type) && !isLabApi(type)) {
             throw Trap.reached(
                     "lets JUnit make a " + type.getSimpleName() + " from a string: that could open a file or"
                             + " draw random numbers. Take a String or a number as the parameter, and make the object yourself.");
@@ -76,7 +76,7 @@ public final class LibraryGuards {
 
     /** JUnit is about to take the arguments of a test from that method or field. */
     public static Member source(Member member) {
-        if (!isOwn(member.getDeclaringClass()) && !isOfLab(member.getDeclaringClass())) {
+        if (!isTestOrGivenClass(member.getDeclaringClass()) && !isLabApi(member.getDeclaringClass())) {
             throw Trap.reached("takes its arguments from " + nameOf(member) + ": a source must be in your own tests."
                     + " Write a static method that returns the arguments.");
         }
@@ -103,7 +103,7 @@ public final class LibraryGuards {
                 && GETTERS_OF_JDK.matcher(member.getName()).matches();
         // Soft assertions copy the errors that they have collected.
         boolean isOfError = owner.getPackageName().equals("org.opentest4j");
-        if (!isOwn(owner) && !isOfLab(owner) && !isGetterOfJdk && !isOfError) {
+        if (!isTestOrGivenClass(owner) && !isLabApi(owner) && !isGetterOfJdk && !isOfError) {
             String what = StandIn.class.isAssignableFrom(owner) || owner.getClassLoader() instanceof TestLoader
                     ? "the class under test"
                     : nameOf(member);
@@ -115,7 +115,7 @@ public final class LibraryGuards {
 
     /** Mockito is about to mock that type. */
     public static Class<?> mocked(Class<?> type) {
-        return MOCKED_OF_JDK.matcher(type.getName()).matches() || Exception.class.isAssignableFrom(type)
+        return MOCKABLE_JDK_TYPES.matcher(type.getName()).matches() || Exception.class.isAssignableFrom(type)
                 ? type
                 : constructed(type);
     }
@@ -147,11 +147,11 @@ public final class LibraryGuards {
         return field;
     }
 
-    private static boolean isOwn(Class<?> type) {
+    private static boolean isTestOrGivenClass(Class<?> type) {
         return type.getClassLoader() instanceof TestLoader loader && !loader.isWrittenByLearner(type.getName());
     }
 
-    private static boolean isOfLab(Class<?> type) {
+    private static boolean isLabApi(Class<?> type) {
         return PACKAGES_OF_LABS.matcher(type.getPackageName()).matches();
     }
 

@@ -14,7 +14,7 @@ record MarkedText(String text, int start, int end) {
     private static final int CONTEXT_LINES = 4;
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cc}\\p{Cf}\\p{Cs}\\p{Mn}]");
 
-    /** Marks the invisible characters with which the difference begins, if there are any. */
+    /** Marks the invisible characters, if any, from {@code start} on, where the text differs from {@code other}. */
     static MarkedText of(String text, int start, String other) {
         int limit = lineEnd(text, start);
         int otherLimit = lineEnd(other, start);
@@ -109,19 +109,19 @@ record MarkedText(String text, int start, int end) {
     }
 
     private List<String> markedLine() {
-        String before = plain(lineStart(), start);
+        String before = printable(lineStart(), start);
         if (width(before) > COLUMNS_BEFORE_MAX) {
             before = "..." + before.substring(before.offsetByCodePoints(before.length(), -COLUMNS_MAX / 2));
         }
-        String line = before + escaped(text.substring(start, end)) + plain(end, lineEnd(text, start));
+        String line = before + escaped(text.substring(start, end)) + printable(end, lineEnd(text, start));
         return List.of(cut(line), " ".repeat(width(before)) + "^ here");
     }
 
     private String restOfLine(int from) {
-        return plain(from, lineEnd(text, from));
+        return printable(from, lineEnd(text, from));
     }
 
-    private String plain(int from, int to) {
+    private String printable(int from, int to) {
         return text.substring(from, to).replaceFirst("\r?\n", "").replace("\t", "    ");
     }
 

@@ -26,11 +26,11 @@ final class RunningCheck {
     private int passedRows;
     private boolean skipped;
     private Throwable failure;
-    private String falsifiedKind;
+    private String firstFailureKind;
     private String testCase = "";
     private String testLine = "";
     private List<Object> sample = List.of();
-    private Optional<Ending> badEnding = Optional.empty();
+    private Optional<Ending> failedEnding = Optional.empty();
 
     RunningCheck(CheckRequest request, EndingDescriber endings) {
         this.request = request;
@@ -70,8 +70,7 @@ final class RunningCheck {
     /** Called when the check's test, one of its rows or the class around it has ended. */
     void finished(TestIdentifier test, TestExecutionResult result) {
         CallMeter.endMethod();
-        boolean isOneOfMany =
-                test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
+        boolean isRow = test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
         meter.trace()
                 .endCase(result.getStatus() == TestExecutionResult.Status.FAILED
                         || meter.stopped().isPresent());
@@ -80,7 +79,7 @@ final class RunningCheck {
             case SUCCESSFUL -> passedRows += test.isTest() && meter.stopped().isEmpty() ? 1 : 0;
             case ABORTED -> skipped = true;
             case FAILED ->
-                fail(result.getThrowable().orElseGet(AssertionError::new), isOneOfMany ? test.getDisplayName() : "");
+                fail(result.getThrowable().orElseGet(AssertionError::new), isRow ? test.getDisplayName() : "");
         }
     }
 
@@ -102,8 +101,8 @@ final class RunningCheck {
         String kind = thrown.map(one ->
                         one.getClass() + " " + Stream.of(one.getStackTrace()).findFirst())
                 .orElse("");
-        if (falsifiedKind == null || falsifiedKind.equals(kind)) {
-            falsifiedKind = kind;
+        if (firstFailureKind == null || firstFailureKind.equals(kind)) {
+            firstFailureKind = kind;
             meter.trace().endSmallerCase();
         } else {
             meter.trace().endCase(false);
@@ -117,10 +116,10 @@ final class RunningCheck {
     /** Describes a failure now: its {@code getMessage} may be submitted code, which is limited only in a turn. */
     void endTurn(byte[] output) {
         Coverage.endCall();
-        badEnding = meter.stopped()
+        failedEnding = meter.stopped()
                 .filter(stop -> !(stop instanceof EndlessCall && wasCutOff()))
                 .map(stop -> endings.of(stop, meter.testLine(), testCase, List.of()))
-                .or(() -> badEnding)
+                .or(() -> failedEnding)
                 .or(() -> Optional.ofNullable(failure).map(thrown -> endings.of(thrown, testLine, testCase, sample)));
         meter.end();
         probes.or(Coverage.take());
@@ -130,11 +129,11 @@ final class RunningCheck {
     }
 
     private boolean wasCutOff() {
-        return badEnding.filter(ending -> ending.kind().isCutOff()).isPresent();
+        return failedEnding.filter(ending -> ending.kind().isCutOff()).isPresent();
     }
 
     CheckAnswer answer() {
-        Ending ending = badEnding.orElse(
+        Ending ending = failedEnding.orElse(
                 Ending.of(passedRows > 0 && !skipped ? Kind.PASSED : Kind.SKIPPED, "", TestPlace.NONE));
         return new CheckAnswer(
                 ending,

@@ -72,7 +72,7 @@ final class SequenceRunner {
 
     List<Playback> observe(List<Sequence> sequences, PlaySettings settings) {
         return IntStream.range(0, sequences.size())
-                .mapToObj(index -> observe(sequences.get(index), begin(settings, index), settings.steps()))
+                .mapToObj(index -> observe(sequences.get(index), newPlayer(settings, index), settings.steps()))
                 .toList();
     }
 
@@ -101,7 +101,8 @@ final class SequenceRunner {
     List<SequenceComparison> compare(List<Sequence> sequences, PlaySettings settings) {
         List<SequenceComparison> comparisons = new ArrayList<>();
         for (Sequence sequence : sequences) {
-            SequenceComparison comparison = compare(sequence, begin(settings, comparisons.size()), settings.alone());
+            SequencePlayer player = newPlayer(settings, comparisons.size());
+            SequenceComparison comparison = compare(sequence, player, settings.alone());
             Steps.end();
             comparisons.add(comparison);
             if (comparison.result() == Result.STOPPED) {
@@ -134,8 +135,8 @@ final class SequenceRunner {
         return last;
     }
 
-    /** Each variation has other random numbers and another date, and every second one another order of sets. */
-    private SequencePlayer begin(PlaySettings settings, int variation) {
+    /** Resets the simulated JVM. Each variation has its own seed and date, and odd ones reverse the order of sets. */
+    private SequencePlayer newPlayer(PlaySettings settings, int variation) {
         boolean otherOrder = variation % 2 == 1;
         subject.resetLocale();
         RepeatableJdk.reset(variation, CLOCK_SHIFT.multipliedBy(variation % CLOCK_SHIFTS));

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private static final Timer TIMER = new Timer("slow calls", true);
     private static final int PERIOD_MILLIS = 100;
-    private static final int UNWATCHED_PERIODS = 10;
+    private static final int PERIODS_BEFORE_SAMPLING = 10;
 
     /** A call is asked to stop this long before the grader would kill its process. */
     private static final int MARGIN_MILLIS = 500;
@@ -29,12 +29,12 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private static final int GRACE_PERIODS = 3;
 
     private final LongCallLimiter longCalls;
-    private final Thread tester = Thread.currentThread();
+    private final Thread testThread = Thread.currentThread();
     private final Map<SlowCall, Integer> samples = new HashMap<>();
     private final EndingDescriber endings;
     private Consumer<CheckProgress> listener;
     private SlowCall reported;
-    private int index;
+    private int checkIndex;
     private int periods;
     private long cpuMillisMax;
     private long cpuMillisBefore;
@@ -49,7 +49,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
 
     @Override
     public synchronized void accept(CheckProgress progress) {
-        index = progress.index();
+        checkIndex = progress.index();
         periods = 0;
         cpuMillisMax = 0;
         samples.clear();
@@ -66,7 +66,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         Steps.judgeBy(longCalls);
     }
 
-    private void checkTime(Duration cpu, Optional<TimedScope> scope) {
+    private void enforceCpuLimit(Duration cpu, Optional<TimedScope> scope) {
         if (periods == 0) {
             cpuMillisBefore = cpu.toMillis();
         }
@@ -80,10 +80,10 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         }
     }
 
-    private void checkTimeout(TimedScope scope) {
+    private void enforceTimeout(TimedScope scope) {
         if (scope.samplesOverdue() == 1) {
             reported = null;
-            listener.accept(new CheckProgress(index, Optional.empty(), Optional.of(SlowCall.OVERDUE)));
+            listener.accept(new CheckProgress(checkIndex, Optional.empty(), Optional.of(SlowCall.OVERDUE)));
         } else if (scope.samplesOverdue() > GRACE_PERIODS) {
             longCalls.timeUp();
             Steps.askJudgeSoon();
@@ -97,20 +97,20 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     public synchronized void run() {
         if (cpuMillisMax > 0) {
             Optional<TimedScope> scope = CallMeter.sample(
-                    () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(tester.getId()),
-                    () -> endings.runsAsInPlainJava(tester.getStackTrace()));
-            scope.ifPresent(this::checkTimeout);
+                    () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(testThread.getId()),
+                    () -> endings.runsAsInPlainJava(testThread.getStackTrace()));
+            scope.ifPresent(this::enforceTimeout);
             ProcessHandle.current()
                     .info()
                     .totalCpuDuration()
                     .map(all -> all.minusNanos(AbandonableThread.computedByAbandoned()))
-                    .ifPresent(cpu -> checkTime(cpu, scope));
+                    .ifPresent(cpu -> enforceCpuLimit(cpu, scope));
         }
-        if (++periods > UNWATCHED_PERIODS) {
-            SlowCall seen = endings.callIn(tester.getStackTrace());
+        if (++periods > PERIODS_BEFORE_SAMPLING) {
+            SlowCall seen = endings.callIn(testThread.getStackTrace());
             if (samples.merge(seen, 1, Integer::sum) > samples.getOrDefault(reported, 0)) {
                 reported = seen;
-                listener.accept(new CheckProgress(index, Optional.empty(), Optional.of(seen)));
+                listener.accept(new CheckProgress(checkIndex, Optional.empty(), Optional.of(seen)));
             }
         }
     }

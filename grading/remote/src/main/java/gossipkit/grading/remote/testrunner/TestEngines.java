@@ -32,7 +32,7 @@ public final class TestEngines {
     public static final String LAB_SETTINGS = "gossipkit-junit.properties";
 
     /** The settings that a lab may change. Others could bring in threads, the clock or real files. */
-    private static final Pattern ALLOWED =
+    private static final Pattern ALLOWED_SETTINGS =
             Pattern.compile("junit\\.jupiter\\.(testinstance|testmethod|testclass|displayname|params|conditions"
                     + "|execution\\.order|extensions\\.testinstantiation)\\..*"
                     + "|jqwik\\.(tries|maxdiscardratio|generation|edgecases)\\.default");
@@ -48,10 +48,10 @@ public final class TestEngines {
             "junit.platform.stacktrace.pruning.enabled", "false");
 
     /** Silenced, or their messages would look like a submission's output. The list keeps them from being collected. */
-    private static final List<Logger> LOGS = List.of(Logger.getLogger("net.jqwik"), Logger.getLogger("org.junit"));
+    private static final List<Logger> LOGGERS = List.of(Logger.getLogger("net.jqwik"), Logger.getLogger("org.junit"));
 
     static {
-        LOGS.forEach(log -> log.setLevel(Level.OFF));
+        LOGGERS.forEach(log -> log.setLevel(Level.OFF));
     }
 
     private final Launcher launcher = LauncherFactory.create(LauncherConfig.builder()
@@ -105,7 +105,7 @@ public final class TestEngines {
             throw new UncheckedIOException(e);
         }
         return all.stringPropertyNames().stream()
-                .filter(ALLOWED.asMatchPredicate())
+                .filter(ALLOWED_SETTINGS.asMatchPredicate())
                 .collect(Collectors.toMap(key -> key, all::getProperty));
     }
 }

@@ -4,9 +4,7 @@ package gossipkit.grading.remote.testrunner;
  * A test method that was discovered in a learner's own tests.
  *
  * @param id the unique id that its engine has given it; empty if no engine has found it
- * @param className the binary name of the class that it runs in
- * @param declaringClass the binary name of the class that declares it
- * @param parameters the types of its parameters
+ * @param className the binary name of the class that it runs in, which may inherit it from {@code declaringClass}
  * @param sequential whether its class puts its tests into an order, and lets them share fields
  * @param problem why it cannot run, and what to do; empty if it can
  */

@@ -26,7 +26,6 @@ public final class TestMethods {
 
     private TestMethods() {}
 
-    /** Whether any engine would run the method. */
     public static boolean isTest(Method method) {
         return AnnotationSupport.isAnnotated(method, Testable.class) || isVintage(method);
     }

@@ -59,7 +59,7 @@ public record TestName(String engine, List<String> classes, String method, Strin
                         .containsAll(classes.stream().map(ClassSource::from).toList());
     }
 
-    /** For an inherited method, jqwik names the class that declares it, so only the test's parent tells. */
+    /** For an inherited method, jqwik's source names the declaring class, so the parent's class is compared. */
     private boolean isOfOwnClass(TestDescriptor test, MethodSource source) {
         String own = classes.get(classes.size() - 1);
         return engine.equals("jqwik")

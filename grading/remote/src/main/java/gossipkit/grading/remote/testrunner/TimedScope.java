@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class TimedScope {
 
     /** The sandbox can be slower than plain Java, and CPU time varies with the load. Neither may cost a point. */
-    private static final int MARGIN = 5;
+    private static final int TIMEOUT_FACTOR = 5;
 
     /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may already have done both. */
     private static final long WARM_UP_MILLIS = 1_000;
@@ -22,15 +22,15 @@ final class TimedScope {
     private final long stepsOfCall;
     private final long stepsBefore;
     private long usedNanos;
-    private long cpuBefore;
+    private long cpuNanosAtLastSample;
     private boolean wasInSubmission;
     private volatile int samplesOverdue;
 
     /** @param stepsBefore how many steps the test has taken so far */
     TimedScope(long millis, CallLimits limits, long stepsBefore) {
-        this.allowedNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(millis * MARGIN, millis + WARM_UP_MILLIS))
+        this.allowedNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(millis * TIMEOUT_FACTOR, millis + WARM_UP_MILLIS))
                 * limits.grading().orElseThrow().slowdown();
-        // A very short timeout is lost in the warm-up, so only steps can tell whether a call keeps it.
+        // The warm-up time is far longer than a very short timeout, so a step limit enforces such a timeout.
         long steps = Math.max(limits.steps(), TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND));
         this.stepsOfCall = steps > Limits.STEPS_OF_LONG_CALL ? STEPS_OUT_OF_REACH : steps;
         this.stepsBefore = stepsBefore;
@@ -53,10 +53,10 @@ final class TimedScope {
      */
     void sample(long cpuNanos, boolean isInSubmission) {
         if (wasInSubmission && isInSubmission) {
-            usedNanos += cpuNanos - cpuBefore;
+            usedNanos += cpuNanos - cpuNanosAtLastSample;
         }
         wasInSubmission = isInSubmission;
-        cpuBefore = cpuNanos;
+        cpuNanosAtLastSample = cpuNanos;
         samplesOverdue = usedNanos > allowedNanos ? samplesOverdue + 1 : 0;
     }
 

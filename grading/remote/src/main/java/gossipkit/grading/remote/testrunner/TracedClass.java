@@ -11,8 +11,8 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 
 /**
- * Makes the methods of a submission report to the {@link CallTrace}. Hooks in the test would miss the calls that it makes
- * by reflection, by method references and through given classes.
+ * Makes the methods of a submission report to the {@link CallTrace}. Hooks in the test would miss the calls that it
+ * makes by reflection, by method references and through given classes.
  */
 final class TracedClass extends ClassVisitor {
     private static final Type TRACE = Type.getType(CallTrace.class);
@@ -39,7 +39,7 @@ final class TracedClass extends ClassVisitor {
 
     private final class TracedMethod extends GeneratorAdapter {
         private final boolean isConstructor = getName().equals("<init>");
-        private final int call = newLocal(Type.getType(Object.class));
+        private final int callHandleSlot = newLocal(Type.getType(Object.class));
         private Label start;
         private Label body;
 
@@ -62,7 +62,7 @@ final class TracedClass extends ClassVisitor {
             push((getAccess() & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0
                     && !getName().equals("<clinit>"));
             invokeStatic(TRACE, Method.getMethod("Object enter(Object, String, String, Object[], boolean)"));
-            storeLocal(call);
+            storeLocal(callHandleSlot);
             body = mark();
         }
 
@@ -77,7 +77,7 @@ final class TracedClass extends ClassVisitor {
                     super.visitInsn(getReturnType().getSize() == 2 ? Opcodes.DUP2 : Opcodes.DUP);
                     valueOf(getReturnType());
                 }
-                loadLocal(call);
+                loadLocal(callHandleSlot);
                 invokeStatic(TRACE, Method.getMethod("void returned(Object, Object)"));
             }
             super.visitInsn(opcode);
@@ -96,7 +96,7 @@ final class TracedClass extends ClassVisitor {
                 catchException(body, mark(), null);
                 visitFrame(Opcodes.F_NEW, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"});
                 dup();
-                loadLocal(call);
+                loadLocal(callHandleSlot);
                 invokeStatic(TRACE, Method.getMethod("void threw(Throwable, Object)"));
                 throwException();
             }

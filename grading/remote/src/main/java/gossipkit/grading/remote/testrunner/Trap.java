@@ -18,7 +18,7 @@ public final class Trap extends Error {
         return reached(reason);
     }
 
-    /** Called in place of forbidden code, which throws the result. */
+    /** Called by the stub that replaces forbidden code. The stub throws the result. */
     public static Error reached(String reason) {
         Trap trap = new Trap(reason);
         if (first == null) {

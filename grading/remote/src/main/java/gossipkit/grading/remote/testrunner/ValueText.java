@@ -39,26 +39,26 @@ final class ValueText {
             List.class, Deque.class, SortedSet.class, SortedMap.class, LinkedHashSet.class, LinkedHashMap.class);
 
     private final Map<Object, String> names = new IdentityHashMap<>();
-    private final Map<String, Integer> counts = new HashMap<>();
-    private Thread reader;
+    private final Map<String, Integer> objectsNamedByType = new HashMap<>();
+    private Thread formattingThread;
 
     String of(Object value, boolean withContents) {
-        reader = Thread.currentThread();
+        formattingThread = Thread.currentThread();
         try {
             String text = text(value, withContents ? PARTS_MAX : 0);
             // Only whole arguments and results get a number: the elements of a set come in any order.
-            boolean numbered = hasFields(value) && !(value instanceof Record);
+            boolean numbered = isShownByFields(value) && !(value instanceof Record);
             return cut(numbered ? name(value) + text.substring(text.indexOf('{')) : text, CHARS_MAX);
         } catch (RuntimeException | LinkageError unreadable) {
             return "<" + typeName(value.getClass()) + ">";
         } finally {
-            reader = null;
+            formattingThread = null;
         }
     }
 
     /** Throws if formatting a value has called the submission, as a JDK view of the submission's collection does. */
     void refuseCallback() {
-        if (reader == Thread.currentThread()) {
+        if (formattingThread == Thread.currentThread()) {
             throw new IllegalStateException("reading a value must not run the submission");
         }
     }
@@ -75,38 +75,39 @@ final class ValueText {
             // A name keeps its object in memory.
             return names.getOrDefault(target, type + "#?");
         }
-        return names.computeIfAbsent(target, first -> type + "#" + counts.merge(type, 1, Integer::sum));
+        return names.computeIfAbsent(target, first -> type + "#" + objectsNamedByType.merge(type, 1, Integer::sum));
     }
 
-    /** The parts of a value share the budget {@code room}, so that large and cyclic values end. */
-    private String text(Object value, int room) {
+    /** The parts of a value share the {@code budget}, a number of parts, so that large and cyclic values end. */
+    private String text(Object value, int budget) {
         if (value == null) {
             return "null";
         } else if (value instanceof Enum || value instanceof Class) {
             return name(value);
         } else if (value.getClass().isArray()) {
             int size = Array.getLength(value);
-            return "[" + elements(IntStream.range(0, size).mapToObj(i -> Array.get(value, i)), size, true, room) + "]";
-        } else if (hasFields(value)) {
-            return typeName(value.getClass()) + "{" + fields(value, room) + "}";
+            Stream<Object> all = IntStream.range(0, size).mapToObj(i -> Array.get(value, i));
+            return "[" + elements(all, size, true, budget) + "]";
+        } else if (isShownByFields(value)) {
+            return typeName(value.getClass()) + "{" + fields(value, budget) + "}";
         }
-        return isOfJdk(value) ? ofJdk(value, room) : "<" + typeName(value.getClass()) + ">";
+        return isOfJdk(value) ? ofJdk(value, budget) : "<" + typeName(value.getClass()) + ">";
     }
 
-    private String ofJdk(Object value, int room) {
+    private String ofJdk(Object value, int budget) {
         boolean ordered = ORDERED.stream().anyMatch(type -> type.isInstance(value));
         if (value instanceof CharSequence || value instanceof Path || value instanceof File) {
             return quoted(value.toString(), "\"");
         } else if (value instanceof Character) {
             return quoted(value.toString(), "'");
         } else if (value instanceof Collection<?> all) {
-            return "[" + elements(all.stream(), all.size(), ordered, room) + "]";
+            return "[" + elements(all.stream(), all.size(), ordered, budget) + "]";
         } else if (value instanceof Map<?, ?> map) {
-            return "{" + elements(map.entrySet().stream(), map.size(), ordered, room) + "}";
-        } else if (value instanceof Map.Entry<?, ?> entry && room > 0) {
-            return text(entry.getKey(), room / 2) + "=" + text(entry.getValue(), room / 2);
+            return "{" + elements(map.entrySet().stream(), map.size(), ordered, budget) + "}";
+        } else if (value instanceof Map.Entry<?, ?> entry && budget > 0) {
+            return text(entry.getKey(), budget / 2) + "=" + text(entry.getValue(), budget / 2);
         } else if (value instanceof Optional<?> optional) {
-            return optional.map(content -> "Optional[" + text(content, room) + "]")
+            return optional.map(content -> "Optional[" + text(content, budget) + "]")
                     .orElse("Optional.empty");
         }
         boolean plain = value instanceof Number
@@ -114,31 +115,31 @@ final class ValueText {
         return plain ? value.toString() : "<" + typeName(value.getClass()) + ">";
     }
 
-    private String elements(Stream<?> all, int size, boolean ordered, int room) {
+    private String elements(Stream<?> all, int size, boolean ordered, int budget) {
         int shown = Math.min(size, ELEMENTS_MAX);
         int read = ordered ? shown : size;
-        if (read > room) {
+        if (read > budget) {
             return "... " + size + " in all";
         }
-        Stream<String> texts = all.limit(read).map(element -> text(element, room / (read + 1)));
+        Stream<String> texts = all.limit(read).map(element -> text(element, budget / (read + 1)));
         return (ordered ? texts : texts.sorted()).limit(shown).collect(Collectors.joining(", "))
                 + (shown < size ? ", ... " + size + " in all" : "");
     }
 
-    private String fields(Object value, int room) {
+    private String fields(Object value, int budget) {
         List<Field> fields = Stream.<Class<?>>iterate(
                         value.getClass(), type -> type.getClassLoader() instanceof TestLoader, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> !field.isSynthetic() && !Modifier.isStatic(field.getModifiers()))
                 .toList();
-        if (fields.isEmpty() || fields.size() > room) {
+        if (fields.isEmpty() || fields.size() > budget) {
             return "...";
         }
         List<String> texts = new ArrayList<>();
         for (Field field : fields) {
             try {
                 field.setAccessible(true);
-                texts.add(field.getName() + "=" + text(field.get(value), room / (fields.size() + 1)));
+                texts.add(field.getName() + "=" + text(field.get(value), budget / (fields.size() + 1)));
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
             }
@@ -147,7 +148,7 @@ final class ValueText {
     }
 
     /** Lambdas and proxies have the loader of the tests too, but no class file. */
-    private static boolean hasFields(Object value) {
+    private static boolean isShownByFields(Object value) {
         return value != null
                 && !(value instanceof Enum)
                 && value.getClass().getClassLoader() instanceof TestLoader loader

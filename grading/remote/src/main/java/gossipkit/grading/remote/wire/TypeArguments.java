@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Resolves the type variables of a type's supertypes: {@code T} is {@code String} in a {@code Stack<String>}. */
 final class TypeArguments {
 
-    private final Map<Type, Type> values = new HashMap<>();
+    private final Map<Type, Type> argumentByVariable = new HashMap<>();
 
     /** A generic class with its arguments. */
     private record Applied(Class<?> raw, List<Type> arguments) implements ParameterizedType {
@@ -49,7 +49,7 @@ final class TypeArguments {
         Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
         if (type instanceof ParameterizedType generic) {
             for (int i = 0; i < raw.getTypeParameters().length; i++) {
-                values.put(raw.getTypeParameters()[i], resolve(generic.getActualTypeArguments()[i]));
+                argumentByVariable.put(raw.getTypeParameters()[i], resolve(generic.getActualTypeArguments()[i]));
             }
         }
         Stream.of(raw.getGenericInterfaces()).forEach(this::add);
@@ -69,6 +69,6 @@ final class TypeArguments {
                 && resolve(array.getGenericComponentType()) instanceof Class<?> element) {
             return element.arrayType();
         }
-        return values.getOrDefault(type, type);
+        return argumentByVariable.getOrDefault(type, type);
     }
 }

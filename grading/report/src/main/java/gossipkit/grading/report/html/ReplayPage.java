@@ -11,14 +11,13 @@ import java.util.Optional;
  * The HTML page that {@code replay} writes for one run of a check: the rule, the failure, each step and a diagram.
  *
  * @param title the subject and the check's id, safe to print
- * @param check the result of the run
  * @param log the steps of the run; empty if none was recorded
  * @param hintSteps how many of the check's hints to show
  * @param oldToken whether the run was named by a token of an earlier release
  */
 public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, int hintSteps, boolean oldToken) {
 
-    /** Replaces "passed" for an old token, since the checks of its release may have found more in that run. */
+    /** Replaces "passed" for a token of an earlier release, whose checks may have found more in that run. */
     public static final String NOTHING = "NOTHING SHOWN: this old token shows no mistake";
 
     /** @param check the same result, reduced to what the page's readers may see */

@@ -12,11 +12,7 @@ public record SuspectsView(Suspects suspects) {
 
     private static final int LINES_AROUND = 4;
 
-    /**
-     * Consecutive lines that are shown or folded together.
-     *
-     * @param open whether the lines are near a suspicious line, and so not folded
-     */
+    /** Consecutive lines that are either all shown ({@code open}: near a suspicious line) or all folded. */
     public record Stretch(boolean open, List<SourceLine> lines) {
 
         /** A label such as {@code lines 12 to 40}. */
@@ -26,7 +22,6 @@ public record SuspectsView(Suspects suspects) {
         }
     }
 
-    /** The files whose code is shown. */
     public List<String> files() {
         return suspects.source().stream()
                 .map(line -> line.place().file())
@@ -45,8 +40,8 @@ public record SuspectsView(Suspects suspects) {
         for (SourceLine line : suspects.source()) {
             Place place = line.place();
             if (place.file().equals(file)) {
-                if (previous == null || !previous.isWithin(1, place) || isOpen(previous) != isOpen(place)) {
-                    stretches.add(new Stretch(isOpen(place), new ArrayList<>()));
+                if (previous == null || !previous.isWithin(1, place) || isUnfolded(previous) != isUnfolded(place)) {
+                    stretches.add(new Stretch(isUnfolded(place), new ArrayList<>()));
                 }
                 stretches.get(stretches.size() - 1).lines().add(line);
                 previous = place;
@@ -55,7 +50,7 @@ public record SuspectsView(Suspects suspects) {
         return stretches;
     }
 
-    private boolean isOpen(Place place) {
+    private boolean isUnfolded(Place place) {
         return suspects.lines().stream().anyMatch(suspect -> suspect.isWithin(LINES_AROUND, place));
     }
 

@@ -30,12 +30,11 @@ public final class Annotations {
         this.sources = sources;
     }
 
-    /** A line for each annotation. */
     public String text() {
         if (report.verdict() == Verdict.GRADED) {
             return report.diagnosis()
                     .firstFailure()
-                    .map(group -> ofFailure(group.first()))
+                    .map(group -> annotationOf(group.first()))
                     .orElse("");
         }
         String title = NotGraded.title(report.verdict());
@@ -49,7 +48,7 @@ public final class Annotations {
         return errors.isEmpty() ? line(title, Optional.empty(), NotGraded.withApology(report)) : errors;
     }
 
-    private String ofFailure(CheckReport check) {
+    private String annotationOf(CheckReport check) {
         Optional<Place> thrown =
                 check.message().flatMap(message -> message.failure().place());
         Optional<Place> guess = report.diagnosis().suspects().lines().stream()

@@ -91,8 +91,8 @@ final class ClassroomReport {
     }
 
     /**
-     * The reporter adds doubles, and would show 83.19999999999999. So the last score that is not 0 is off by a
-     * trillionth where that makes the sum exact.
+     * The tasks' scores. The reporter adds them as doubles, and would show 83.19999999999999. So the last score
+     * that is not 0 is changed by a rounding error, if that makes the sum exact.
      */
     static List<BigDecimal> addends(List<Points> points) {
         List<BigDecimal> addends = new ArrayList<>();
@@ -106,15 +106,15 @@ final class ClassroomReport {
             before += one.value();
         }
         double total = points.stream().reduce(Points.ZERO, Points::plus).value();
-        double fitting = points.get(last).value();
-        while (before + fitting < total) {
-            fitting = Math.nextUp(fitting);
+        double adjustedLast = points.get(last).value();
+        while (before + adjustedLast < total) {
+            adjustedLast = Math.nextUp(adjustedLast);
         }
-        while (before + fitting > total) {
-            fitting = Math.nextDown(fitting);
+        while (before + adjustedLast > total) {
+            adjustedLast = Math.nextDown(adjustedLast);
         }
-        if (fitting != points.get(last).value()) {
-            addends.set(last, new BigDecimal(fitting).round(DIGITS));
+        if (adjustedLast != points.get(last).value()) {
+            addends.set(last, new BigDecimal(adjustedLast).round(DIGITS));
         }
         return addends;
     }

@@ -54,9 +54,9 @@ final class XmlElement {
         return document + "\n";
     }
 
-    private void write(XMLStreamWriter xml, String newLine) throws XMLStreamException {
+    private void write(XMLStreamWriter xml, String lineBreakAndIndent) throws XMLStreamException {
         boolean empty = text == null && children.isEmpty();
-        xml.writeCharacters(newLine);
+        xml.writeCharacters(lineBreakAndIndent);
         if (empty) {
             xml.writeEmptyElement(name);
         } else {
@@ -66,10 +66,10 @@ final class XmlElement {
             xml.writeAttribute(attribute.getKey(), legal(attribute.getValue().toString()));
         }
         for (XmlElement child : children) {
-            child.write(xml, newLine + "  ");
+            child.write(xml, lineBreakAndIndent + "  ");
         }
         if (!empty) {
-            xml.writeCharacters(text == null ? newLine : legal(text));
+            xml.writeCharacters(text == null ? lineBreakAndIndent : legal(text));
             xml.writeEndElement();
         }
     }

@@ -21,7 +21,7 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
         int columns = paint.columns();
         FailureText failure = new FailureText(paint, subject, hintSteps);
         List<String> lines = new ArrayList<>(check.diagram()
-                .filter(run -> !isAboutChance(check))
+                .filter(run -> !isStatisticalFailure(check))
                 .map(run -> failure.drawing(run.end(DIAGRAM_ROWS_MAX, columns - 2)))
                 .orElse(List.of("")));
         lines.addAll(failure.state(check));
@@ -40,20 +40,20 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
                 - advice.stream()
                         .mapToInt(line -> (line.length() - 1) / columns + 1)
                         .sum();
-        check.message().ifPresent(message -> lines.addAll(fitted(message, room)));
+        check.message().ifPresent(message -> lines.addAll(fitToRows(message, room)));
         lines.addAll(advice);
         return String.join("\n", lines) + "\n";
     }
 
     /** Whether a statistical check of one member has failed. It gets no diagram, since no single step is wrong. */
-    private boolean isAboutChance(CheckReport check) {
+    private boolean isStatisticalFailure(CheckReport check) {
         return check.alone()
                 && check.outcome() == Outcome.FAILED
                 && checks.check(check.id()).filter(CheckInfo::involvesChance).isPresent();
     }
 
     /** Shortens the longest parts until all fit. */
-    private List<String> fitted(Message message, int room) {
+    private List<String> fitToRows(Message message, int room) {
         List<String> lines = List.of();
         for (int rows = ROWS_MAX; rows > 1 && (lines.isEmpty() || lines.size() > room); rows--) {
             lines = new ArrayList<>();

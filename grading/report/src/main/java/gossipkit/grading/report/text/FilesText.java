@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The lines of a report that say which of a submission's files were graded, and which were skipped. */
 public final class FilesText {
 
-    private static final int HELPERS_LISTED = 5;
+    private static final int HELPERS_LISTED_MAX = 5;
 
     private FilesText() {}
 
@@ -36,6 +36,6 @@ public final class FilesText {
             return files.graded();
         }
         return files.graded() + ", with "
-                + (helpers.size() > HELPERS_LISTED ? helpers.size() + " other files" : String.join(", ", helpers));
+                + (helpers.size() > HELPERS_LISTED_MAX ? helpers.size() + " other files" : String.join(", ", helpers));
     }
 }

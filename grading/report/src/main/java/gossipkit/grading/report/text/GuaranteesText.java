@@ -23,7 +23,7 @@ public final class GuaranteesText {
         this.failures = failures;
     }
 
-    /** The text after "all must hold for a pass" that says which tasks the guarantees need; empty if any. */
+    /** Says which tasks the guarantees' runs need; empty unless some guarantee has extra runs with later tasks. */
     public static String scope(Lab lab) {
         return lab.guarantees().stream()
                         .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
@@ -51,7 +51,6 @@ public final class GuaranteesText {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The state of the guarantee, in a word or two. */
     public static String word(GuaranteeReport guarantee) {
         return switch (guarantee.state()) {
             case HOLDS -> "holds";
@@ -65,22 +64,22 @@ public final class GuaranteesText {
     /** What follows the sentence of a guarantee: what was run, or why it was not. */
     public static String remark(GuaranteeReport guarantee) {
         Optional<String> remark = switch (guarantee.state()) {
-            case HOLDS -> stoppedLater(guarantee).or(() -> heldLater(guarantee));
+            case HOLDS -> notJudgedWithLaterTask(guarantee).or(() -> heldWithLaterTasks(guarantee));
             case AT_RISK -> guarantee.brokenRule().map(rule -> "rule " + rule + " is broken");
             case IN_PART, BROKEN -> Optional.empty();
-            case NOT_SHOWN -> Optional.of(whyNotShown(guarantee.check()));
+            case NOT_SHOWN -> Optional.of(whyNotJudged(guarantee.check()));
         };
         return remark.map(text -> " (" + text + ")").orElse("");
     }
 
-    private static Optional<String> stoppedLater(GuaranteeReport guarantee) {
+    private static Optional<String> notJudgedWithLaterTask(GuaranteeReport guarantee) {
         return guarantee.laterRuns().stream()
                 .filter(run -> !run.check().passed())
                 .findFirst()
-                .map(run -> "not judged with task " + run.task().task() + ": " + whyNotShown(run.check()));
+                .map(run -> "not judged with task " + run.task().task() + ": " + whyNotJudged(run.check()));
     }
 
-    private static Optional<String> heldLater(GuaranteeReport guarantee) {
+    private static Optional<String> heldWithLaterTasks(GuaranteeReport guarantee) {
         List<String> tasks = guarantee.laterRuns().stream()
                 .filter(run -> run.check().passed())
                 .map(run -> run.task().task())
@@ -90,7 +89,7 @@ public final class GuaranteesText {
                 .filter(text -> !tasks.isEmpty());
     }
 
-    private static String whyNotShown(CheckReport check) {
+    private static String whyNotJudged(CheckReport check) {
         return check.todo().map(todo -> "waits for TODO " + todo.task()).orElseGet(() -> switch (check.outcome()) {
             case CRASHED -> "your code crashed in its run";
             case NOT_RUN -> "not run";
@@ -130,7 +129,7 @@ public final class GuaranteesText {
         List<CheckReport> failed = report.diagnosis().guaranteeFailures();
         for (GuaranteeReport guarantee : guarantees) {
             CheckReport check = guarantee.check();
-            lines.add(head(guarantee));
+            lines.add(headline(guarantee));
             if (failed.contains(check)) {
                 lines.addAll(found(check));
                 lines.addAll(allHints || showsHints(report, check) ? failures.advice(check) : failures.replay(check));
@@ -145,7 +144,7 @@ public final class GuaranteesText {
         return String.join("\n", lines) + "\n";
     }
 
-    private String head(GuaranteeReport guarantee) {
+    private String headline(GuaranteeReport guarantee) {
         String word = String.format("%-10s", word(guarantee));
         String painted = switch (guarantee.state()) {
             case HOLDS -> paint.good(word);
@@ -161,7 +160,7 @@ public final class GuaranteesText {
                 .orElse(List.of());
     }
 
-    /** With only one hint, a broken rule's hint is preferred, since a guarantee can break for many reasons. */
+    /** If only one hint is shown, that of a broken rule is preferred, since a guarantee can break for many reasons. */
     private boolean showsHints(GradeReport report, CheckReport guarantee) {
         return report.diagnosis().leadingGuarantee().filter(guarantee::equals).isPresent()
                 && (report.diagnosis().firstFailure().isEmpty() || failures.showsSeveralHints());

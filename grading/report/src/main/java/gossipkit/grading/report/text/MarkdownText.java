@@ -14,7 +14,6 @@ public final class MarkdownText {
         return Stream.of(cells).map(Object::toString).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    /** Escapes each character that Markdown would interpret. */
     public static String escape(String words) {
         return words.replaceAll("[\\\\`*_\\[\\]<>|#&~${}]", "\\\\$0");
     }

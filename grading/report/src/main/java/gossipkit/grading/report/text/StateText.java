@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 final class StateText {
 
     private static final String LABEL = "state";
-    private static final String BETWEEN = "   ";
+    private static final String COLUMN_GAP = "   ";
 
     private StateText() {}
 
@@ -27,7 +27,7 @@ final class StateText {
     private static List<String> aligned(StateTable table) {
         List<List<String>> cells = new ArrayList<>();
         cells.add(row("", table.headings(), ""));
-        table.entries().forEach(entry -> cells.add(row(marked(entry), entry.cells(), entry.note())));
+        table.entries().forEach(entry -> cells.add(row(markedName(entry), entry.cells(), entry.note())));
         return cells.stream().map(row -> padded(row, cells)).toList();
     }
 
@@ -46,7 +46,7 @@ final class StateText {
                     .max()
                     .orElse(0);
             if (width > 0) {
-                line.append(String.format("%-" + width + "s", row.get(column))).append(BETWEEN);
+                line.append(String.format("%-" + width + "s", row.get(column))).append(COLUMN_GAP);
             }
         }
         return line.toString().stripTrailing();
@@ -57,7 +57,7 @@ final class StateText {
         for (StateTable.Entry entry : table.entries()) {
             String held = entry.cells().get(0);
             String note = entry.note().isEmpty() || held.isEmpty() ? entry.note() : " (" + entry.note() + ")";
-            lines.add(marked(entry) + ": " + held + note);
+            lines.add(markedName(entry) + ": " + held + note);
             if (entry.differs()) {
                 lines.add("    should hold: " + entry.cells().get(1));
             }
@@ -65,7 +65,7 @@ final class StateText {
         return lines;
     }
 
-    private static String marked(StateTable.Entry entry) {
+    private static String markedName(StateTable.Entry entry) {
         return (entry.differs() ? "! " : "  ") + entry.name();
     }
 }

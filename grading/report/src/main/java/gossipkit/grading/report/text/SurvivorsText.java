@@ -37,7 +37,7 @@ public final class SurvivorsText {
         return count(mutations, SURVIVED) > 0;
     }
 
-    /** Each file with what was not noticed in it, and then the totals. */
+    /** Lists the surviving and the uncovered mutants of each file, and then the totals. */
     public String of(String lab, List<Entry> mutations) {
         StringBuilder text = new StringBuilder();
         mutations.stream()
@@ -60,7 +60,7 @@ public final class SurvivorsText {
 
     private String survivors(String path, List<Entry> mutations) {
         List<String> source = TextFile.read(kit.resolve(path)).lines().toList();
-        Map<Integer, Map<String, Long>> changesByLine = with(mutations, SURVIVED).stream()
+        Map<Integer, Map<String, Long>> changesByLine = withStatus(mutations, SURVIVED).stream()
                 .collect(Collectors.groupingBy(
                         Entry::line,
                         TreeMap::new,
@@ -68,7 +68,7 @@ public final class SurvivorsText {
         StringBuilder text = new StringBuilder();
         changesByLine.forEach((line, changes) -> {
             String code = line >= 1 && line <= source.size() ? source.get(line - 1) : "";
-            text.append(String.format("%5d | ", line) + harmless(code.strip()) + "\n");
+            text.append(String.format("%5d | ", line) + sanitized(code.strip()) + "\n");
             changes.forEach((change, times) -> text.append("      |   " + paint.bad("survived") + ": " + change)
                     .append(times > 1 ? " (at " + times + " places)\n" : "\n"));
         });
@@ -76,7 +76,7 @@ public final class SurvivorsText {
     }
 
     private String notRun(List<Entry> mutations) {
-        Map<String, List<Integer>> lines = with(mutations, NOT_RUN).stream()
+        Map<String, List<Integer>> lines = withStatus(mutations, NOT_RUN).stream()
                 .collect(Collectors.groupingBy(
                         SurvivorsText::method,
                         LinkedHashMap::new,
@@ -100,26 +100,26 @@ public final class SurvivorsText {
     /** A lambda counts as the method that it is written in. */
     private static String method(Entry mutation) {
         String name = mutation.text("mutatedMethod").replaceFirst("^lambda\\$(.*)\\$\\d+$", "$1");
-        return name.equals("<init>") || name.equals("new") ? "the constructor" : harmless(name);
+        return name.equals("<init>") || name.equals("new") ? "the constructor" : sanitized(name);
     }
 
     /** PIT's words, without the packages and without the method that the line is in anyway. */
     private static String change(Entry mutation) {
-        return harmless(mutation.text("description")
+        return sanitized(mutation.text("description")
                 .replaceFirst(" for \\S+::\\S+$", "")
                 .replaceAll("(\\w+/)+", "")
                 .replace("::", "."));
     }
 
-    private static String harmless(String text) {
+    private static String sanitized(String text) {
         return Harmless.line(text, Harmless.CHARS_MAX);
     }
 
-    private static List<Entry> with(List<Entry> mutations, String status) {
+    private static List<Entry> withStatus(List<Entry> mutations, String status) {
         return mutations.stream().filter(one -> one.status().equals(status)).toList();
     }
 
     private static long count(List<Entry> mutations, String status) {
-        return with(mutations, status).size();
+        return withStatus(mutations, status).size();
     }
 }

@@ -13,7 +13,7 @@ public final class SuspectsText {
     public static final String GUESS = "Suspicious lines of the failing run, the likeliest first. This is a guess.";
 
     private static final String LABEL = "look at";
-    private static final String CONTINUED = "    ";
+    private static final String WRAP_INDENT = "    ";
 
     private SuspectsText() {}
 
@@ -34,8 +34,8 @@ public final class SuspectsText {
         String text =
                 name(place) + suspects.codeAt(place).map(code -> "  " + code).orElse("");
         List<String> lines = new ArrayList<>();
-        for (String part : Labelled.lines("", text, Math.min(columns, Labelled.WIDTH_MAX) - CONTINUED.length())) {
-            lines.add((lines.isEmpty() ? "  " : CONTINUED) + part);
+        for (String part : Labelled.lines("", text, Math.min(columns, Labelled.WIDTH_MAX) - WRAP_INDENT.length())) {
+            lines.add((lines.isEmpty() ? "  " : WRAP_INDENT) + part);
         }
         return lines;
     }

@@ -16,7 +16,7 @@ final class ElementRanking {
 
     static final ElementRanking NONE = new ElementRanking();
 
-    private static final int KEPT_SIZE_MIN = 32;
+    private static final int REUSED_SIZE_MIN = 32;
 
     /** An element is ranked anew if this many of its neighbours in the table were removed. */
     private static final int LOOKAHEAD = 8;
@@ -37,26 +37,27 @@ final class ElementRanking {
         hasFixedRanks = true;
     }
 
-    ElementRanking(Object[] elements, ToIntFunction<Object> rank, ElementRanking last) {
+    /** Elements that {@code previous} has too keep their ranks and stay sorted. Only the others are ranked. */
+    ElementRanking(Object[] elements, ToIntFunction<Object> rank, ElementRanking previous) {
         this.elements = elements;
         this.keys = new long[elements.length];
-        ElementRanking earlier = elements.length < KEPT_SIZE_MIN ? NONE : last;
+        ElementRanking earlier = elements.length < REUSED_SIZE_MIN ? NONE : previous;
         int[] movedTo = new int[earlier.elements.length];
         Arrays.fill(movedTo, REMOVED);
         int firstNew = keys.length;
         int cursor = 0;
-        boolean fixed = true;
+        boolean allByIdentity = true;
         for (int index = 0; index < elements.length; index++) {
             int found = earlier.find(elements[index], cursor);
             if (found == REMOVED) {
                 keys[--firstNew] = key(rank.applyAsInt(elements[index]), index);
-                fixed = fixed && RepeatableHashes.kindOf(elements[index]) == HashKind.IDENTITY;
+                allByIdentity = allByIdentity && RepeatableHashes.kindOf(elements[index]) == HashKind.IDENTITY;
             } else {
                 movedTo[found] = index;
                 cursor = found + 1;
             }
         }
-        this.hasFixedRanks = fixed;
+        this.hasFixedRanks = allByIdentity;
         int reused = 0;
         for (long key : earlier.keys) {
             if (movedTo[indexIn(key)] != REMOVED) {
@@ -79,7 +80,7 @@ final class ElementRanking {
 
     /** Only ranks from identity hash codes can be reused: they never change, and cost the submission no steps. */
     boolean isWorthKeeping() {
-        return hasFixedRanks && elements.length >= KEPT_SIZE_MIN;
+        return hasFixedRanks && elements.length >= REUSED_SIZE_MIN;
     }
 
     @SuppressWarnings("unchecked")

@@ -33,7 +33,7 @@ enum HashKind {
     private static final ClassValue<HashKind> KINDS = new ClassValue<>() {
         @Override
         protected HashKind computeValue(Class<?> type) {
-            return find(type, 0);
+            return classify(type, 0);
         }
     };
 
@@ -65,7 +65,7 @@ enum HashKind {
         return components;
     }
 
-    private static HashKind find(Class<?> type, int depth) {
+    private static HashKind classify(Class<?> type, int depth) {
         Method hashCode = hashCodeOf(type);
         Class<?> declaring = hashCode.getDeclaringClass();
         // The JDK's gatherers are records of lambdas.
@@ -90,7 +90,7 @@ enum HashKind {
                 && FIELDS.get(type).stream()
                         .map(Field::getType)
                         .allMatch(part -> part.isPrimitive()
-                                || Modifier.isFinal(part.getModifiers()) && find(part, depth + 1) == VALUE);
+                                || Modifier.isFinal(part.getModifiers()) && classify(part, depth + 1) == VALUE);
     }
 
     private static Method hashCodeOf(Class<?> type) {

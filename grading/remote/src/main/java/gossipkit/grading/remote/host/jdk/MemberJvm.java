@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Simulates the JVM-wide state of one member: identity hash codes, iteration order and loggers. Checks run with the
- * usual order. With the other order, identity hash codes differ and unordered collections iterate in reverse.
+ * usual order. With the reversed order, identity hash codes differ and unordered collections iterate backwards.
  */
 public final class MemberJvm {
 
@@ -19,38 +19,35 @@ public final class MemberJvm {
     /** Flipping these bits of all hash codes reverses the buckets of a hash table. */
     private static final int BUCKET_BITS = 0xffff;
 
-    private static volatile MemberJvm ofAllThreads;
+    private static volatile MemberJvm sharedByAllThreads;
 
-    private final boolean otherOrder;
-    private final Runnable orderUsed;
+    private final boolean reversed;
+    private final Runnable onOrderRead;
     private final Map<String, PrintingLogger> loggers = new HashMap<>();
     private Map<Object, Integer> identities;
     private ElementRanking lastRanking = ElementRanking.NONE;
-    private int drawn;
+    private int identitiesIssued;
     private boolean sorting;
 
-    /**
-     * @param otherOrder whether to use the other order
-     * @param orderUsed called whenever the member reads something that differs between the two orders
-     */
-    public MemberJvm(boolean otherOrder, Runnable orderUsed) {
-        this.otherOrder = otherOrder;
-        this.orderUsed = orderUsed;
+    /** @param onOrderRead called whenever the member reads something that differs between the two orders */
+    public MemberJvm(boolean reversed, Runnable onOrderRead) {
+        this.reversed = reversed;
+        this.onOrderRead = onOrderRead;
     }
 
     /** Makes the JDK stand-ins use this state on the current thread. */
     public void enter() {
-        ofAllThreads = null;
+        sharedByAllThreads = null;
         CURRENT.set(this);
     }
 
     /** Makes the JDK stand-ins use this state on all threads until another enters, for tests that start threads. */
     public void enterAllThreads() {
-        ofAllThreads = this;
+        sharedByAllThreads = this;
     }
 
     static MemberJvm current() {
-        MemberJvm shared = ofAllThreads;
+        MemberJvm shared = sharedByAllThreads;
         return shared != null ? shared : CURRENT.get();
     }
 
@@ -60,7 +57,7 @@ public final class MemberJvm {
 
     /** A new identity number, which is positive. Every member gets the same sequence of numbers. */
     synchronized int nextIdentity() {
-        return Math.max(1, scramble(++drawn) >>> 1);
+        return Math.max(1, scramble(++identitiesIssued) >>> 1);
     }
 
     /** The identity number of an object that has no field to store it. */
@@ -76,17 +73,17 @@ public final class MemberJvm {
         if (sorting) {
             return identity;
         }
-        orderUsed.run();
-        return otherOrder ? identity ^ BUCKET_BITS : identity;
+        onOrderRead.run();
+        return reversed ? identity ^ BUCKET_BITS : identity;
     }
 
     /** The elements in the order in which this member sees an unordered collection. */
     <E> List<E> inOrder(ElementRanking ranking) {
         List<E> ordered = ranking.toList();
         if (ordered.size() > 1 && !sorting) {
-            orderUsed.run();
+            onOrderRead.run();
         }
-        if (otherOrder) {
+        if (reversed) {
             Collections.reverse(ordered);
         }
         return ordered;

@@ -16,7 +16,7 @@ public class OrderedHashMap<K, V> extends HashMap<K, V> {
 
     private static final long serialVersionUID = 1L;
 
-    private boolean byIdentity;
+    private boolean hasIdentityHashedKey;
 
     public OrderedHashMap() {}
 
@@ -34,7 +34,7 @@ public class OrderedHashMap<K, V> extends HashMap<K, V> {
     }
 
     private K registered(K key) {
-        byIdentity |= RepeatableHashes.register(key);
+        hasIdentityHashedKey |= RepeatableHashes.register(key);
         return key;
     }
 
@@ -71,22 +71,22 @@ public class OrderedHashMap<K, V> extends HashMap<K, V> {
 
     @Override
     public Set<K> keySet() {
-        return byIdentity ? ordered().keySet() : super.keySet();
+        return hasIdentityHashedKey ? ordered().keySet() : super.keySet();
     }
 
     @Override
     public Collection<V> values() {
-        return byIdentity ? ordered().values() : super.values();
+        return hasIdentityHashedKey ? ordered().values() : super.values();
     }
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        return byIdentity ? ordered().entrySet() : super.entrySet();
+        return hasIdentityHashedKey ? ordered().entrySet() : super.entrySet();
     }
 
     @Override
     public void forEach(BiConsumer<? super K, ? super V> action) {
-        if (byIdentity) {
+        if (hasIdentityHashedKey) {
             ordered().forEach(action);
         } else {
             super.forEach(action);

@@ -13,7 +13,7 @@ public class OrderedHashSet<E> extends HashSet<E> {
     private static final long serialVersionUID = 1L;
 
     /** Has no initialiser, because the constructor of {@link HashSet} already calls {@link #add}. */
-    private boolean byIdentity;
+    private boolean hasIdentityHashedElement;
 
     public OrderedHashSet() {}
 
@@ -31,28 +31,28 @@ public class OrderedHashSet<E> extends HashSet<E> {
 
     @Override
     public boolean add(E element) {
-        byIdentity |= RepeatableHashes.register(element);
+        hasIdentityHashedElement |= RepeatableHashes.register(element);
         return super.add(element);
     }
 
     @Override
     public Iterator<E> iterator() {
-        return byIdentity ? ordered().iterator() : super.iterator();
+        return hasIdentityHashedElement ? ordered().iterator() : super.iterator();
     }
 
     @Override
     public Spliterator<E> spliterator() {
-        return byIdentity ? ordered().spliterator() : super.spliterator();
+        return hasIdentityHashedElement ? ordered().spliterator() : super.spliterator();
     }
 
     @Override
     public Object[] toArray() {
-        return byIdentity ? ordered().toArray() : super.toArray();
+        return hasIdentityHashedElement ? ordered().toArray() : super.toArray();
     }
 
     @Override
     public <T> T[] toArray(T[] array) {
-        return byIdentity ? ordered().toArray(array) : super.toArray(array);
+        return hasIdentityHashedElement ? ordered().toArray(array) : super.toArray(array);
     }
 
     private Set<E> ordered() {

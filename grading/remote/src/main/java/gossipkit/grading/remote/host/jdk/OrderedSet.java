@@ -13,7 +13,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
     private final boolean immutable;
 
     /** The cached order of an immutable set; null until the first iteration. */
-    private ElementRanking fixed;
+    private ElementRanking cachedRanking;
 
     OrderedSet(Set<E> elements, ToIntFunction<Object> hash) {
         this(elements, hash, false);
@@ -49,15 +49,15 @@ final class OrderedSet<E> extends AbstractSet<E> {
     @Override
     public Iterator<E> iterator() {
         MemberJvm jvm = MemberJvm.current();
-        ElementRanking ranking = fixed == null ? jvm.ranking(elements, hash) : fixed;
+        ElementRanking ranking = cachedRanking == null ? jvm.ranking(elements, hash) : cachedRanking;
         Iterator<E> ordered = jvm.<E>inOrder(ranking).iterator();
         if (immutable) {
-            fixed = ranking;
+            cachedRanking = ranking;
             return ordered;
         }
         return new Iterator<>() {
             /** Advances in parallel, so that a change during the loop throws as it does in the JDK. */
-            private Iterator<E> watch = elements.iterator();
+            private Iterator<E> modificationCheck = elements.iterator();
 
             private E last;
 
@@ -69,7 +69,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
             @Override
             public E next() {
                 last = ordered.next();
-                watch.next();
+                modificationCheck.next();
                 return last;
             }
 
@@ -77,7 +77,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
             public void remove() {
                 ordered.remove();
                 elements.remove(last);
-                watch = elements.iterator();
+                modificationCheck = elements.iterator();
             }
         };
     }

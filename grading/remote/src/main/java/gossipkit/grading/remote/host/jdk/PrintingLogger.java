@@ -49,9 +49,9 @@ public class PrintingLogger {
         if (ROOT.equals(name)) {
             return null;
         }
-        Map<String, PrintingLogger> known = MemberJvm.current().loggers();
+        Map<String, PrintingLogger> loggersByName = MemberJvm.current().loggers();
         for (int dot = name == null ? -1 : name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
-            PrintingLogger parent = known.get(name.substring(0, dot));
+            PrintingLogger parent = loggersByName.get(name.substring(0, dot));
             if (parent != null) {
                 return parent;
             }
@@ -71,10 +71,10 @@ public class PrintingLogger {
         if (level == null && !ROOT.equals(name)) {
             return getParent().isLoggable(wanted);
         }
-        return reaches(wanted, Objects.requireNonNullElse(level, Level.INFO));
+        return meetsThreshold(wanted, Objects.requireNonNullElse(level, Level.INFO));
     }
 
-    private static boolean reaches(Level wanted, Level threshold) {
+    private static boolean meetsThreshold(Level wanted, Level threshold) {
         return threshold != Level.OFF && wanted.intValue() >= threshold.intValue();
     }
 
@@ -99,7 +99,7 @@ public class PrintingLogger {
     }
 
     private boolean hasHandlerFor(Level wanted) {
-        return handlers.stream().anyMatch(handler -> reaches(wanted, handler.getLevel()))
+        return handlers.stream().anyMatch(handler -> meetsThreshold(wanted, handler.getLevel()))
                 || useParentHandlers && !ROOT.equals(name) && getParent().hasHandlerFor(wanted);
     }
 

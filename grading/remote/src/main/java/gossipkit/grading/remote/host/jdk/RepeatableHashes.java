@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class RepeatableHashes {
 
-    private static final int FACTOR = 31;
+    private static final int JDK_HASH_MULTIPLIER = 31;
 
     private RepeatableHashes() {}
 
@@ -70,7 +70,6 @@ public final class RepeatableHashes {
                 object instanceof Enum<?> constant ? constant.name().hashCode() >>> 1 : jvm.identityOf(object));
     }
 
-    /** Stands in for {@code Objects.toIdentityString}. */
     public static String toIdentityString(Object object) {
         return object.getClass().getName() + "@" + Integer.toHexString(identity(object));
     }
@@ -129,7 +128,7 @@ public final class RepeatableHashes {
     private static int combined(int start, List<?> parts) {
         int hash = start;
         for (Object part : parts) {
-            hash = FACTOR * hash + ofNullable(part);
+            hash = JDK_HASH_MULTIPLIER * hash + ofNullable(part);
         }
         return hash;
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** Wraps the sets and maps from JDK factories, so that a submission sees the repeatable order of {@link MemberJvm}. */
 public final class RepeatableOrder {
 
-    private static final String IMMUTABLE = "java.util.ImmutableCollections$";
+    private static final String IMMUTABLE_CLASS_PREFIX = "java.util.ImmutableCollections$";
     private static final double LOAD_FACTOR = 0.75;
 
     private RepeatableOrder() {}
@@ -33,7 +33,7 @@ public final class RepeatableOrder {
 
     /** Wraps a collector that makes a set or a map. */
     public static <T> Collector<T, ?, Object> of(Collector<T, ?, Object> collector) {
-        return Collectors.collectingAndThen(collector, RepeatableOrder::collected);
+        return Collectors.collectingAndThen(collector, RepeatableOrder::withRepeatableOrder);
     }
 
     /** Replaces the result of {@code HashMap.newHashMap(size)}, but not that of a submission's method of this name. */
@@ -48,18 +48,19 @@ public final class RepeatableOrder {
         return ofJdk ? new OrderedHashSet<>((int) Math.ceil(size / LOAD_FACTOR)) : set;
     }
 
-    private static Object collected(Object result) {
-        boolean immutable = result != null && result.getClass().getName().startsWith(IMMUTABLE);
+    private static Object withRepeatableOrder(Object result) {
+        boolean immutable = result != null && result.getClass().getName().startsWith(IMMUTABLE_CLASS_PREFIX);
         if (result instanceof Set<?> set) {
-            return immutable ? of(set) : isUpToJvm(set, HashSet.class, set) ? new OrderedHashSet<>(set) : set;
+            return immutable ? of(set) : jvmOrders(set, HashSet.class, set) ? new OrderedHashSet<>(set) : set;
         }
         if (result instanceof Map<?, ?> map) {
-            return immutable ? of(map) : isUpToJvm(map, HashMap.class, map.keySet()) ? new OrderedHashMap<>(map) : map;
+            return immutable ? of(map) : jvmOrders(map, HashMap.class, map.keySet()) ? new OrderedHashMap<>(map) : map;
         }
         return result;
     }
 
-    private static boolean isUpToJvm(Object table, Class<?> type, Set<?> keys) {
+    /** Whether the table is exactly of that JDK type, and its order depends on identity hash codes. */
+    private static boolean jvmOrders(Object table, Class<?> type, Set<?> keys) {
         return table.getClass() == type && RepeatableHashes.anyDependsOnIdentity(keys);
     }
 }

@@ -12,10 +12,8 @@ import java.util.function.Supplier;
 /** Stands in for parts of {@link System}. A submission sees no environment, and no property but the separators. */
 public final class SystemCalls {
 
-    /** Stands in for {@link System#out}. */
     public static final PrintStream OUT = new SharedStream(() -> System.out);
 
-    /** Stands in for {@link System#err}. */
     public static final PrintStream ERR = new SharedStream(() -> System.err);
 
     private static final Map<String, String> PROPERTIES =
