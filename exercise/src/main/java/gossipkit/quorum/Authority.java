@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Signs certificates, and checks their signatures. An HMAC-SHA256 stands in for a public-key signature: assume that no
- * liar has the key.
+ * liar (a member that breaks the protocol) has the key.
  *
  * @param key the secret; not empty
  */

@@ -1,6 +1,6 @@
 package gossipkit.quorum;
 
-/** The three steps of a broadcast. */
+/** The three phases of a broadcast. Its origin is the member that starts it. */
 public enum Kind {
     /** The origin says: "This is my payload." */
     PROPOSE,

@@ -6,10 +6,10 @@ import java.util.Objects;
 /**
  * What members send each other.
  *
- * @param kind which step of the broadcast it is
+ * @param kind which phase of the broadcast it is
  * @param slot which broadcast it is about
  * @param payload what is broadcast; may be empty
- * @param certificate the sender's certificate. The sender is often not the slot's origin
+ * @param certificate the sender's certificate. The sender is often not the member that started the broadcast
  */
 public record QuorumMessage(Kind kind, Slot slot, Bytes payload, Certificate certificate) {
 

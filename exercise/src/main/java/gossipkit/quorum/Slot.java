@@ -3,7 +3,7 @@ package gossipkit.quorum;
 import gossipkit.net.Address;
 import java.util.Objects;
 
-/** Names one broadcast by its origin and its number there. A liar can write any address and any number into it. */
+/** Names a broadcast by the member that started it (origin), and its number there. A lying member can fake both. */
 public record Slot(Address origin, long number) {
 
     /** @throws NullPointerException if {@code origin} is null */

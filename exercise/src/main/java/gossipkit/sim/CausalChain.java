@@ -70,7 +70,7 @@ public final class CausalChain {
         this.messages = messages;
     }
 
-    /** The chain of a timer that this chain's last call has set. */
+    /** The chain of a timer that this chain's last call has set. A real delay resets the counts of events in a row. */
     public CausalChain thenTimer(TimerRequest timer, Limits limits) {
         return timer.delay().compareTo(Duration.ofMillis(limits.realDelayMillis())) < 0
                 ? extended(shortTimers + 1, messages)

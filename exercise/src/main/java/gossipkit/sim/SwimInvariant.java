@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** An {@link Invariant} of a SWIM cluster that sees each step in the types of that lab. */
+/** An {@link Invariant} of a SWIM cluster that sees each call of a member (a step) in the types of that lab. */
 public interface SwimInvariant extends Invariant<MembershipProtocol> {
 
     /** If this step broke the invariant: a sentence with what was expected and what was found. Otherwise empty. */
@@ -36,7 +36,7 @@ public interface SwimInvariant extends Invariant<MembershipProtocol> {
             Optional<GossipMessage> message,
             List<GossipAction> actions) {
 
-        /** The methods that return actions. */
+        /** The methods that return actions, in upper case and without "handle": {@code handleTimer} is TIMER. */
         public enum Call {
             BOOTSTRAP,
             TICK,

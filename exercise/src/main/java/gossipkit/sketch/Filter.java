@@ -7,7 +7,7 @@ import java.util.HexFormat;
  * A Bloom filter, as members send it to each other.
  *
  * @param shape its size
- * @param salt the salt with which its items were hashed
+ * @param salt the number that was hashed together with each item; another salt moves all the bits
  * @param content exactly {@code shape.bytes()} bytes. Bit j is {@code 1 << (j % 8)} in byte j / 8, as in
  *     {@link java.util.BitSet}. The spare bits of the last byte are 0
  */

@@ -5,8 +5,8 @@ import java.util.HexFormat;
 /**
  * The hash of an item: two <b>unsigned</b> numbers of 64 bits. Java shows half of them as negative.
  *
- * @param first decides where the item's positions start, and its register and rank
- * @param second decides how far its positions are apart
+ * @param first decides the item's first bit position in a {@link Filter}, and its entry in the {@link Registers}
+ * @param second decides how far its bit positions are apart
  */
 public record Hash(long first, long second) {
 

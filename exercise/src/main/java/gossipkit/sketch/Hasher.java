@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /**
  * The hash function. All members of a cluster have equal ones.
  *
- * @param chosen items that have a fixed hash, whatever the salt: tests reach rare cases with them; copied,
- *     unmodifiable, sorted
+ * @param chosen items that have a fixed hash, whatever the salt (a number that is hashed with each item). Tests reach
+ *     rare cases with them. Copied, unmodifiable, sorted
  */
 public record Hasher(Map<Bytes, Hash> chosen) {
 

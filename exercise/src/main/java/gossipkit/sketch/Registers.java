@@ -3,7 +3,8 @@ package gossipkit.sketch;
 import gossipkit.net.Bytes;
 
 /**
- * The registers of a HyperLogLog, as members send them to each other.
+ * The registers of a HyperLogLog, as members send them to each other. Each keeps the highest rank of its items. A rank
+ * is 1 plus the number of leading zeros in {@link Hash#first}, after the p bits that choose the register.
  *
  * @param ranks one byte for each of the r = 2^p registers, register 0 first. Each holds 0 to 65 - p
  */

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public interface Sketch {
 
-    /** Sets the item's positions in the filter (F1, F2), and raises its register to its rank (H1, H2, H3). */
+    /** Sets the item's bit positions in the {@link Filter} (F1, F2), and updates the {@link Registers} (H1, H2, H3). */
     void add(Bytes item);
 
     /** Whether all positions of the item are set (F3). False means that it was certainly never added. */
@@ -43,7 +43,8 @@ public interface Sketch {
     boolean merge(Filter filter, Registers registers);
 
     /**
-     * "This is what I have": a new filter of these items, with a salt that no earlier digest had (D1, D2, D4).
+     * A digest tells a peer "this is what I have": a new filter of these items, with a salt that no earlier digest had
+     * (D1, D2, D4). The salt is a number that goes into every hash.
      *
      * @param items the host's items, whether or not they were added; do not change the set
      * @param rate as for {@link #shapeFor}

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Applies and refreshes the diffs by which the kit's own tests edit a reference. These diffs need no header. */
+/** Applies the diffs by which the kit's own tests edit a reference, and repairs them after the reference changes. */
 public final class ReferenceDiffs {
 
     /** The folders with diffs. Each has one subfolder per lab. */
@@ -41,7 +41,7 @@ public final class ReferenceDiffs {
         this.result = result;
     }
 
-    /** The files after the diff. Throws unless each hunk fits exactly, and in only one place. */
+    /** The files after the diff, which needs no mutant's header. Throws unless each hunk fits exactly one place. */
     public static SortedMap<String, String> apply(String diff, SortedMap<String, String> files) {
         return FilePatch.applyAll(
                 DiffParts.of(diff).files().stream().map(FilePatch::parse).toList(), files);
@@ -67,7 +67,7 @@ public final class ReferenceDiffs {
         }
     }
 
-    /** Refits one diff, and returns the sources with it applied. Empty if the diff needs repair by hand. */
+    /** Adapts one diff to the sources, and returns them with it applied. Empty if it needs repair by hand. */
     private Optional<SortedMap<String, String>> refresh(Path diff, SortedMap<String, String> sources)
             throws IOException {
         String old = TextFile.contentOf(diff);

@@ -116,7 +116,7 @@ public final class CarelessCaller {
             }
         }
 
-        /** Keeps a method's result until its next call, checks that it is unchanged, and empties both results. */
+        /** Keeps one result of a method. At the method's next call, demands that it is unchanged, and empties both. */
         private Object misuse(Method method, Object result) {
             if (!(result instanceof Collection<?> || result instanceof Map<?, ?>)) {
                 return result;

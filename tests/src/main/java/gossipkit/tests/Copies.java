@@ -44,7 +44,7 @@ public final class Copies {
                         ReflectionSupport.invokeMethod(method, object, arguments == null ? null : ofAll(arguments))));
     }
 
-    /** Returns a deep copy of each value. Null, and stateful objects such as a clock, are not copied. */
+    /** Returns a deep copy of each value. Null, enums, Integers and stateful objects (a clock) are not copied. */
     public static Object[] ofAll(Object... values) {
         Object[] copies = new Object[values.length];
         Arrays.setAll(copies, index -> of(values[index]));

@@ -28,12 +28,10 @@ public final class Draw {
         return random.nextInt(first, last + 1);
     }
 
-    /** A random number from 0 to {@code bound - 1}. */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** Returns true with the probability {@code 1 / cases}. */
     public boolean oneIn(int cases) {
         return below(cases) == 0;
     }

@@ -44,7 +44,6 @@ public record Holdings(
         RunState.current().offer(holdings);
     }
 
-    /** Removes and returns the current offer. */
     public static Optional<Supplier<Holdings>> takeOffer() {
         return RunState.current().takeOffer();
     }

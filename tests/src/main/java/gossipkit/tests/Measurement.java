@@ -14,7 +14,6 @@ public record Measurement(String what, long value, Optional<String> about) {
         return new Measurement(what, value, Optional.empty());
     }
 
-    /** Returns a copy whose diagram focuses on the given member. */
     public Measurement about(String member) {
         return new Measurement(what, value, Optional.of(member));
     }

@@ -19,6 +19,7 @@ public final class Minimiser<T> {
     /** A compound step that needs more of its parts than this is easier to read as one step. */
     private static final int PARTS_MAX = 12;
 
+    /** Gives the simpler forms of a step: from the step itself, or else from its {@link Script}. */
     private final Function<T, Simplifiable<T>> forms;
     private final Predicate<List<T>> fails;
     private final BooleanSupplier exhausted;

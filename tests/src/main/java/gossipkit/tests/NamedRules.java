@@ -14,7 +14,7 @@ public final class NamedRules {
 
     /** Is called on the thread of the check. */
     public interface Listener {
-        /** @param tasks accepts the number of a task if breaking that rule or clause in that task fails the check */
+        /** @param tasks the numbers of the tasks in which a breach of the named rule or clause fails the check */
         void named(String name, IntPredicate tasks);
     }
 

@@ -16,7 +16,8 @@ import org.apiguardian.api.API;
 
 /**
  * Receives the broken rules (findings) that a lab's model sees in one run, and decides whether the check fails. The
- * model blames each finding on one task. Only findings of the check's own task count, so one bug fails one task.
+ * model blames each finding on one task. Usually only findings of the check's own task count, so one bug fails one
+ * task. {@link #ofRules} and {@link #ofScene} count findings by rule instead, and {@link #reportingTo} counts none.
  */
 public final class Referee {
 
@@ -26,6 +27,7 @@ public final class Referee {
 
     private record Finding(int task, RuleBroken broken) {}
 
+    /** The tasks whose findings fail the check; null if {@link #rules} decides instead. */
     private final IntPredicate tasks;
     private final Set<String> rules;
     private final int inspectionInterval;
@@ -112,11 +114,12 @@ public final class Referee {
         return rules.contains(clause) || rules.contains(RuleBroken.ruleOf(clause));
     }
 
-    /** Whether {@link #stop} ends a run. */
+    /** Whether {@link #stop} ends a run even if its finding does not count. True if the referee judges by task. */
     public boolean endsRuns() {
         return tasks != null;
     }
 
+    /** Gives each step of a history to the player, which may ask {@link #looks} whether to inspect the state. */
     public <S> void play(List<S> steps, Consumer<S> player) {
         for (int done = 1; done <= steps.size(); done++) {
             looks = done % inspectionInterval == 0 || done == steps.size();
@@ -206,7 +209,7 @@ public final class Referee {
      * As {@link #stop} for the current task, unless the condition holds. Use it where several rules demand one thing.
      *
      * @param expected the end of a sentence that begins with "expected"
-     * @param demanding the rules that demand it. The first is blamed; with {@link #ofRules}, the first of its rules
+     * @param demanding the rules that demand it. Blames the first; with {@link #ofRules}, the first that counts
      */
     public void demand(boolean holds, Supplier<String> expected, Object found, String... demanding) {
         if (!holds) {

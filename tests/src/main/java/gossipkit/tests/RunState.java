@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RunState {
 
-    /** The system property with which a test of the checks varies the runs of {@link #withDefaultSeed} too. */
+    /** If this system property is true, {@link #withDefaultSeed} keeps the grade's seed. For tests of the checks. */
     public static final String ANY_SEED = "gossipkit.anySeed";
 
     private static final long DEFAULT_SEED = 1;
@@ -24,6 +24,7 @@ public final class RunState {
     private long seed;
     private Subject.Maker maker;
     private Run lastRun;
+    /** The state to show if the run {@link #offeredIn} fails, or null. See {@link Holdings#offer}. */
     private Supplier<Holdings> offer;
     private Run offeredIn;
     private Crash lastCrash;
@@ -124,7 +125,7 @@ public final class RunState {
         lastLimitError = limit;
     }
 
-    /** Rethrows an {@link Error}, except a stack overflow or a call's limit: those count as plain exceptions. */
+    /** Rethrows an {@link Error}, unless it counts as an exception: a stack overflow, or a {@link #stoppedCall}. */
     public void requireLikeException(Throwable thrown) {
         if (thrown instanceof Error error && !(error instanceof StackOverflowError) && error != lastLimitError) {
             throw error;
@@ -135,7 +136,6 @@ public final class RunState {
         lastCallReturningNull = call;
     }
 
-    /** Returns and clears the latest call that returned null. */
     public Optional<String> takeNull() {
         Optional<String> call = Optional.ofNullable(lastCallReturningNull);
         lastCallReturningNull = null;

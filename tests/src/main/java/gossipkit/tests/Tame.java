@@ -28,8 +28,8 @@ public final class Tame {
     }
 
     /**
-     * Returns functions that replace {@code name} in a step: one for each entry of {@code tame} before {@code name}, or
-     * for every entry if it is not listed. {@code renamed} applies a function to each name in a step.
+     * Returns functions that each replace {@code name} in a step with one name of {@code tame}. If {@code name} is tame
+     * itself, only the names before it are used. {@code renamed} applies a function to each name in a step.
      */
     public static <T> List<UnaryOperator<T>> renamings(
             String name, List<String> tame, BiFunction<T, UnaryOperator<String>, T> renamed) {

@@ -16,8 +16,8 @@ import java.util.function.IntPredicate;
  * @param key equal for trials that are the same, see {@link SharedRuns}
  * @param size the number of its steps, or more if they are costly
  * @param run plays the history with new objects, and tells the referee what the model finds
- * @param basics throws if the submission fails the simplest case. Every run of such a submission ends at a bug of the
- *     first task, so it would otherwise pass the checks of all other tasks
+ * @param basics throws if the submission fails the simplest case. Without this test, such a submission would pass the
+ *     checks of all later tasks, since each of its runs ends at a bug of the first task
  */
 public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics) {
 
@@ -47,7 +47,7 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
     }
 
     /**
-     * Throws if a task that {@code counts} is blamed, and else returns the blamed tasks. A short history is played with
+     * Throws if a blamed task matches {@code counts}, and else returns the blamed tasks. A short history is played with
      * and without inspections between steps, so that every failure can be shrunk.
      */
     private Set<Integer> otherBlamedTasks(IntPredicate counts) {

@@ -56,10 +56,10 @@ public final class LabBuild {
         this.builtAt = Files.getLastModifiedTime(root.resolve("grading/target/kit.stamp"));
         this.jars = new StagedJars(root.resolve("grading/target/lib"), work);
         this.out = out;
-        this.apiTypes = tree("exercise", "java");
-        this.checks = tree("tests", "java");
-        this.labResources = tree("tests", "resources");
-        this.mutantDiffs = tree("mutants", "resources");
+        this.apiTypes = sourcesOf("exercise", "java");
+        this.checks = sourcesOf("tests", "java");
+        this.labResources = sourcesOf("tests", "resources");
+        this.mutantDiffs = sourcesOf("mutants", "resources");
         this.labs = labResources
                 .names()
                 .map(LAB_YAML::matcher)
@@ -74,8 +74,8 @@ public final class LabBuild {
     }
 
     /**
-     * Builds what is newer than the launcher's stamp, and prints the compiler's errors to {@code out}. Unless the
-     * result is {@code BUILT}, no jar has changed.
+     * Builds what is newer than {@code kit.stamp}, the file that dates the last build. Prints the compiler's errors to
+     * {@code out}. Unless the result is {@code BUILT}, no jar has changed.
      */
     static Result run(Path root, PrintWriter out) throws IOException {
         // The folder is beside the jars, so that each jar can be replaced atomically.
@@ -85,7 +85,7 @@ public final class LabBuild {
         }
     }
 
-    private ModuleSources tree(String module, String kind) throws IOException {
+    private ModuleSources sourcesOf(String module, String kind) throws IOException {
         return new ModuleSources(module, root.resolve(module + "/src/main/" + kind), jars.current(module));
     }
 

@@ -54,6 +54,7 @@ final class LabCompiler {
         return result;
     }
 
+    /** Returns {@code NEEDS_MAVEN} if a changed class affects a package that is not among {@code packages}. */
     private Result compileOnly(Set<String> packages) throws IOException {
         for (ModuleSources tree : List.of(apiTypes, checks)) {
             // Removes the old classes first, so that nothing compiles against a class whose source is gone.

@@ -21,6 +21,7 @@ public final class Main {
             }
             System.err.println("kit: the jars of the folder lib are missing beside gossipkit-grading.jar: unpack all of"
                     + " gossip-kit-" + version + ".zip and run its script kit");
+            // The launcher sets an offset, to tell the exit codes of the kit from those of a JVM that dies.
             System.exit(FAULT + Integer.getInteger("gossipkit.statusOffset", 0));
         }
     }

@@ -83,7 +83,6 @@ final class ModuleSources {
         return root;
     }
 
-    /** The names of the sources, and those of the jar's entries. */
     Stream<String> names() {
         return Stream.concat(sources.keySet().stream(), jarEntries.stream());
     }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class PackageDependencies {
 
     private static final Pattern SOURCE = Pattern.compile("(?:java|jte)/(.*)\\.(?:java|jte)");
+    /** A package of the kit, where an import or a qualified type name mentions it. */
     private static final Pattern PACKAGE = Pattern.compile("gossipkit(?:\\.[a-z]\\w*)+(?=\\.[A-Z*])");
 
     private final Predicate<String> isOfALab;

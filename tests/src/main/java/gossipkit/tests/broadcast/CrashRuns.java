@@ -12,7 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Cluster runs for the {@link Guarantees}, in which members crash unnoticed while messages are in transit. */
+/**
+ * Cluster runs for the {@link Guarantees}, in which members crash unnoticed while messages are in transit. An IHave
+ * announces message ids, a Graft asks for a message, and a message's origin is the member that broadcast it.
+ */
 final class CrashRuns {
 
     /** Exposes a subject that allows at most 64 ids in an IHave, or waits for at most 64 messages. */
@@ -37,9 +40,7 @@ final class CrashRuns {
 
     private CrashRuns() {}
 
-    /**
-     * node2 crashes among four broadcasts. Each IHave to node6, sorted by origin, has two missing ids in the middle.
-     */
+    /** node2 crashes among 4 broadcasts. Each IHave to node6, sorted by origin, has 2 missing ids in the middle. */
     static ObservedCluster inABurst() {
         return ObservedCluster.after(FOUR_WAYS, cluster -> {
             cluster.broadcast(1, SOON);

@@ -14,6 +14,7 @@ import net.jqwik.api.Example;
 /**
  * Checks the guarantees of the lab "broadcast" on whole clusters. The limits follow from rules F1 to F4. Correct code
  * fails only if two of 1,100 random message numbers are equal, which has a probability below 1,100² / 2^65.
+ * A holder of a message is a peer that has announced its id. A Graft asks a holder for the message.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {

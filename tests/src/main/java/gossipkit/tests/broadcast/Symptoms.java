@@ -71,7 +71,7 @@ final class Symptoms {
         return member;
     }
 
-    /** Mistake A: a duplicate makes its sender lazy, but no Prune tells it. Tests third-party, peer and own origins. */
+    /** Mistake A: a duplicate makes its sender lazy (it gets only ids), but no Prune tells it. Varies who spoke. */
     static void demandBothEndsAreCut() {
         SymptomSearch.inEach(PREPARATIONS, prepare -> {
             Member member = after(prepare);

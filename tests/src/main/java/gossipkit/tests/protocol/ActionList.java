@@ -22,7 +22,6 @@ public interface ActionList {
                 .toList();
     }
 
-    /** The messages of that kind that are sent. */
     default <M> List<M> messages(Class<M> kind) {
         return sending(Outgoing.class, kind).stream()
                 .map(send -> kind.cast(send.message()))

@@ -62,7 +62,8 @@ public final class Draws {
      *
      * @param calls what the failure message calls the choices, such as "push ticks"
      * @param size how many peers each call must choose
-     * @param member starts a member with that stream of random numbers, and returns a supplier of its next choice
+     * @param stream selects the member's random numbers. A control member with the next stream must choose differently
+     * @param member starts a member with the given stream, and returns a supplier of its next choice
      */
     public static void assertRandom(String calls, int size, long stream, LongFunction<Supplier<Draw>> member) {
         Draws control = new Draws(member.apply(stream + 1), CONTROL_DRAWS);

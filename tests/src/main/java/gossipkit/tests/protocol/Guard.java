@@ -13,9 +13,7 @@ public final class Guard {
 
     private Guard() {}
 
-    /**
-     * Makes the call, which a report shows as {@code text}. Throws {@link ProtocolCrash} if it throws or gives null.
-     */
+    /** Throws {@link ProtocolCrash} if the call throws or returns null. A report shows the call as {@code text}. */
     public static <T> T call(String member, String text, Supplier<T> call) {
         T result;
         try {

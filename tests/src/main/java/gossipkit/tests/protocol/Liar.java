@@ -26,7 +26,6 @@ public interface Liar {
         return honest -> List.of(honest, honest);
     }
 
-    /** Returns a liar that applies this liar first, and then {@code next}. */
     default Liar andThen(Liar next) {
         return honest -> instead(honest).stream()
                 .flatMap(send -> next.instead(send).stream())

@@ -41,7 +41,7 @@ public final class LoneMember<P> {
     /**
      * @param names what a report calls the member at an address
      * @param constructor what a report calls the constructor
-     * @param stream with another number, the member makes other random choices
+     * @param stream selects the member's random numbers: another stream gives other choices
      */
     public LoneMember(
             Protocol<P> protocol, Address self, Function<Address, String> names, String constructor, long stream) {

@@ -51,7 +51,6 @@ public final class LoneTrace {
         addSend(now, sender, Optional.of(member), sender.equals(member) ? new TracedRun.FromItself(message) : message);
     }
 
-    /** Records the actions that a call has returned. */
     public void returned(Duration now, List<?> actions) {
         long before = trace.count();
         for (Object action : actions) {
@@ -61,6 +60,7 @@ public final class LoneTrace {
                 trace.add(new TraceEvent.Told(now.toMillis(), member, action));
             }
         }
+        // If nothing was recorded, the call returned only timers, or no action at all.
         if (trace.count() == before) {
             List<TimerRequest> timers = List.of(actions.toArray(new TimerRequest[0]));
             trace.add(new TraceEvent.Told(now.toMillis(), member, new TracedRun.OnlyTimers(timers)));

@@ -108,9 +108,7 @@ public final class ManualGroup<P> {
         log.lost(envelope.number());
     }
 
-    /**
-     * Delivers all waiting messages, oldest first. Needing more than {@code messagesMax} deliveries breaks the rule.
-     */
+    /** Delivers messages, oldest first, until none waits. Needing more than {@code messagesMax} breaks the rule. */
     public void deliverAll(String rule, int messagesMax) {
         for (int delivered = 0; !waiting.isEmpty(); delivered++) {
             if (delivered == messagesMax) {

@@ -22,7 +22,6 @@ public final class Nodes {
         return Cluster.addressOf(node);
     }
 
-    /** {@code node3}. */
     public static String name(int node) {
         return NAME_PREFIX + node;
     }

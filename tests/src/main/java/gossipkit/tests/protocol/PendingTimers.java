@@ -41,7 +41,6 @@ public final class PendingTimers {
         this.limits = limits;
     }
 
-    /** Adds the timers among those actions. */
     public void add(Duration now, List<?> actions) {
         CausalChain cause = firingChain.orElseGet(CausalChain::new);
         for (Object action : actions) {

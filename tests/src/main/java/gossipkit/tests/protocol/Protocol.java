@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * @param <P> the interface of a member
  * @param actionType the type of all actions
  * @param timers handles the timer with that name
- * @param ticks what a simulated cluster calls regularly on the member with that number
+ * @param ticks given a member and its number, the calls (turns) that a simulated cluster makes on it regularly
  * @param settings the members' settings, for the header of a diagram
  * @param words how a diagram shows messages, and what members tell their applications
  */

@@ -34,7 +34,7 @@ public final class SimulatedGroup<P> {
         this("group", protocol, network, roles);
     }
 
-    /** @param streams the name of the members' random streams, see {@link #ownStream} */
+    /** @param streams a name that goes into the seeds of the members' random numbers, see {@link #ownStream} */
     public SimulatedGroup(String streams, Protocol<P> protocol, SimulationSettings network, Roles roles) {
         Protocol<P> members = protocol.withMaker(
                 (self, random, clock) -> protocol.maker().make(self, ownStream(streams, random), clock));
@@ -43,7 +43,7 @@ public final class SimulatedGroup<P> {
         Subject.began(new TracedRun(cluster.trace(), protocol.words()));
     }
 
-    /** A network without faults. Its seed depends on the grade's seed and on the sample. */
+    /** A network without faults. Its seed depends on the grade's seed and on {@code sample}, which numbers the run. */
     public static SimulationSettings calm(int members, long sample) {
         return SimulationSettings.of(members, Subject.seedFor("group " + sample));
     }
@@ -117,7 +117,6 @@ public final class SimulatedGroup<P> {
         return messages == before;
     }
 
-    /** How many messages the members have sent. */
     public long messages() {
         return messages;
     }

@@ -44,7 +44,7 @@ public final class StepLog implements Run {
         return number;
     }
 
-    /** A message that arrives in the step in which it was sent takes no time. The answer begins a new step. */
+    /** A message arrives: in the current step if it was sent in it, else in the next. Then a new step begins. */
     public void arrives(long number, long sentAt) {
         now = sentAt == now ? now : now + 1;
         add(new Event.Arrived(now, number));

@@ -28,6 +28,7 @@ final class BulkOperationRewriter {
 
     /** A {@code super} call does not count, because its substitute would call the override. */
     static boolean isBulkOperation(Handle target, OwnClasses own) {
+        // A bulk operation is a method of the map whose first parameter is a long (J): the parallelism threshold.
         return target.getTag() == Opcodes.H_INVOKEVIRTUAL
                 && target.getDesc().startsWith("(J")
                 && own.outsideOwners(target.getOwner(), target.getName(), target.getDesc())
@@ -40,7 +41,7 @@ final class BulkOperationRewriter {
         return new InvokeDynamicInsnNode(operation.getName(), withMap, BOOTSTRAP);
     }
 
-    /** Adds a method that makes the {@link #replacementCall} to the class, as the target for a method reference. */
+    /** Adds to the class a method that makes the {@link #replacementCall}, as the target for a method reference. */
     static Handle addBridge(ClassNode type, Handle operation) {
         InvokeDynamicInsnNode call = replacementCall(operation);
         String name = "sequential-" + type.methods.size();

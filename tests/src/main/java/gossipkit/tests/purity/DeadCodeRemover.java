@@ -17,7 +17,7 @@ final class DeadCodeRemover {
     private DeadCodeRemover() {}
 
     static void removeFrom(ClassNode type, MethodNode method) {
-        Frame<BasicValue>[] reached = analyse(type, method);
+        Frame<BasicValue>[] reached = analyse(type, method); // Null for each unreachable instruction.
         AbstractInsnNode[] code = method.instructions.toArray();
         for (int i = 0; i < code.length; i++) {
             if (reached[i] == null && !(code[i] instanceof LabelNode)) {
@@ -41,7 +41,7 @@ final class DeadCodeRemover {
 
     private static boolean isEmpty(TryCatchBlockNode block) {
         for (AbstractInsnNode code = block.start; code != block.end; code = code.getNext()) {
-            if (code.getOpcode() >= 0) {
+            if (code.getOpcode() >= 0) { // Labels, frames and line numbers have the opcode -1.
                 return false;
             }
         }

@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.ClassNode;
 public final class Gate {
 
     private final AllowedTypes allowed;
-    private final DeniedMembers denied;
+    private final DeniedMembers denied; // Forbidden methods and fields of allowed types.
     private final Function<Violation, String> advice;
     private final Class<? extends Error> trap;
 
@@ -144,9 +144,8 @@ public final class Gate {
     }
 
     /**
-     * Returns the class files, by binary name, with substitutes and traps, and with an empty class for each forbidden
-     * type that they name. Classes that cannot be rewritten are returned as they are, for {@link #violations} to
-     * refuse.
+     * Returns the class files, by binary name, with substitutes, traps, and an empty class for each forbidden type in
+     * use. If the rewriting fails, all classes are returned unchanged, for {@link #violations} to refuse.
      */
     public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> classes) {
         if (violations(classes).isEmpty()) {

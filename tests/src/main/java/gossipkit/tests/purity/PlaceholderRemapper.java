@@ -16,12 +16,12 @@ import org.objectweb.asm.commons.Remapper;
  */
 final class PlaceholderRemapper extends Remapper {
 
-    /** No source file can declare this package. */
+    /** The package of the placeholders (the empty classes). No source file can declare it. */
     static final String PACKAGE = "not-allowed/";
 
     private static final String OBJECT = Type.getInternalName(Object.class);
 
-    private final OwnClasses own;
+    private final OwnClasses own; // The submission's classes.
     private final AllowedTypes allowed;
     private final SortedMap<String, byte[]> classes = new TreeMap<>();
 

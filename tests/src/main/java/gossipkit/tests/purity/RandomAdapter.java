@@ -10,9 +10,9 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Lets the gate accept an adapter: a subclass of {@code Random} whose {@code next(int)} draws from another source. Its
- * call of {@code super()} would pass a seed from the real time to the overridable {@code setSeed}, so it gets a fixed
- * seed.
+ * Lets the gate accept an adapter: a subclass of {@code Random} whose {@code next(int)} draws from another source.
+ * The adapter's {@code super()} would pass a seed from the real time to the overridable {@code setSeed}. So the call
+ * gets a fixed seed.
  */
 final class RandomAdapter {
 
@@ -33,7 +33,7 @@ final class RandomAdapter {
                     && (call.owner + call.name + call.desc).equals(RANDOM + "<init>()V")) {
                 method.instructions.insertBefore(call, new InsnNode(Opcodes.LCONST_0));
                 call.desc = "(J)V";
-                method.maxStack += 2;
+                method.maxStack += 2; // A long takes two places on the stack.
             }
         }
     }

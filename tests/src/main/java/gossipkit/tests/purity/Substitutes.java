@@ -32,7 +32,7 @@ final class Substitutes {
 
     private static final String FINALIZE = "finalize";
 
-    /** The JVM calls no method of this name, and no source can declare one. */
+    /** Finalizers get this name, so that the garbage collector never calls them. No source can declare it. */
     private static final String NOT_FINALIZE = "finalize-";
 
     /** Parallel JDK methods, each with the name of the sequential method that has the same parameters. */
@@ -64,13 +64,11 @@ final class Substitutes {
             "java/util/concurrent/ConcurrentSkipListMap", Type.getInternalName(ConcurrentTreeMap.class),
             "java/util/concurrent/ConcurrentSkipListSet", Type.getInternalName(ConcurrentTreeSet.class));
 
-    private final OwnClasses own = new OwnClasses();
+    private final OwnClasses own = new OwnClasses(); // The submission's classes.
 
     private Substitutes() {}
 
-    /**
-     * Rewrites class files, given by binary name. Throws a {@code RuntimeException} if one cannot be read or written.
-     */
+    /** Rewrites class files by binary name. Throws a {@code RuntimeException} if one cannot be read or written. */
     static SortedMap<String, byte[]> usedIn(SortedMap<String, byte[]> classes) {
         Substitutes substitutes = new Substitutes();
         classes.values().forEach(substitutes.own::add);
@@ -114,7 +112,7 @@ final class Substitutes {
             method.instructions.set(call, BulkOperationRewriter.replacementCall(target));
             return;
         }
-        if (target.getTag() != tag) {
+        if (target.getTag() != tag) { // The kind of call changes only for a static substitute.
             call.setOpcode(Opcodes.INVOKESTATIC);
         }
         call.owner = target.getOwner();

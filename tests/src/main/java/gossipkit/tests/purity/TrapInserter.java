@@ -26,9 +26,9 @@ final class TrapInserter {
     private static final String REACHED_DESCRIPTOR =
             Type.getMethodDescriptor(Type.getType(Error.class), Type.getType(String.class));
 
-    private final OwnClasses own;
+    private final OwnClasses own; // The submission's classes.
     private final ForbiddenUses uses;
-    private final Type trap;
+    private final Type trap; // The error class whose static reached(String) makes what a trap throws.
     private final Function<Violation, String> reason;
 
     TrapInserter(OwnClasses own, ForbiddenUses uses, Type trap, Function<Violation, String> reason) {
@@ -70,7 +70,7 @@ final class TrapInserter {
         if (instruction instanceof MethodInsnNode call) {
             return own.contain(call.owner) ? uses.inInherited(call.owner, call.name, call.desc) : uses.in(call);
         }
-        if (instruction instanceof InvokeDynamicInsnNode lambda) {
+        if (instruction instanceof InvokeDynamicInsnNode lambda) { // Tags above H_PUTSTATIC are calls.
             return Stream.of(lambda.bsmArgs)
                     .filter(argument -> argument instanceof Handle handle && handle.getTag() > Opcodes.H_PUTSTATIC)
                     .map(Handle.class::cast)
@@ -103,7 +103,7 @@ final class TrapInserter {
         MethodNode method = new MethodNode(access, like.name, like.desc, null, null);
         method.instructions.add(trap(violation));
         method.maxStack = 1;
-        method.maxLocals = Type.getArgumentsAndReturnSizes(like.desc) >> 2;
+        method.maxLocals = Type.getArgumentsAndReturnSizes(like.desc) >> 2; // ASM puts the return size in two low bits.
         return method;
     }
 

@@ -19,7 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Checks task 4 of "quorum": a member sends its Ready after f + 1 Readies, and delivers after 2f + 1. */
+/** Checks task 4 of "quorum": send Ready after f + 1 Readies, and deliver after 2f + 1. Up to f members may lie. */
 @Checks("deliver")
 public class DeliverChecks {
 

@@ -22,7 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Checks task 2 of "quorum": a member echoes only the first payload that the origin proposes in a slot. */
+/** Checks task 2 of "quorum": in a slot (one broadcast), only the first Propose of its origin (owner) is echoed. */
 @Checks("echo")
 public class EchoChecks {
 
@@ -58,6 +58,7 @@ public class EchoChecks {
         return scene.playOn(scene.start()).stream().<List<?>>map(Actions::all).toList();
     }
 
+    /** A careless caller also makes calls with null, and keeps or empties the collections that it gets. */
     @Property(tries = Trial.CARELESS_TRIES)
     @Check(rules = {"R1", "R2"})
     void anyCarelessCaller(@ForAll("careless") List<Move> history) {

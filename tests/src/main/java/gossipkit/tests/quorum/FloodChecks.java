@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 public class FloodChecks {
 
     private static final int LAST_SLOT_NUMBER = History.USUAL_MAX_BROADCASTS - 1;
-    /** The number of slots in the first flood. The second flood has ten times as many. */
+    /** The number of slots (broadcasts) in the first flood. The second flood has ten times as many. */
     private static final int SLOTS = 10;
 
     @Example

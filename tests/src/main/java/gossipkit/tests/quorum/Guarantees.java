@@ -57,7 +57,7 @@ public class Guarantees {
         demandNo(Harm.UNFOUNDED, Attacks.ALL);
     }
 
-    /** The rules allow n + 2n² = 136 messages. The limit is twice that, so a member may send each vote twice. */
+    /** For n = 8 members, the rules allow n + 2n² = 136 messages. The limit is double, so votes may be sent twice. */
     @Example
     @Check(rules = {})
     void aBroadcastCostsFewMessages() {
@@ -107,6 +107,7 @@ public class Guarantees {
         demandNo(Harm.MISSING, Attacks.WITH_FLOOD);
     }
 
+    /** Fails if an attack does this harm. All harms of a run are cached, so that other checks can skip the run. */
     private static void demandNo(Harm harm, List<Attack> attacks) {
         for (Attack attack : attacks) {
             SharedRuns.judge(harm, attack, () -> {

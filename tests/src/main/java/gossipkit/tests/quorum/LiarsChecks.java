@@ -19,7 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Checks task 8 of "quorum": whole groups stay correct in a {@link Storm}, a run in which up to f members lie. */
+/** Checks task 8 of "quorum": groups stay correct in a {@link Storm}. By default node4 lies, and lies go to node1. */
 @Checks("liars")
 public class LiarsChecks {
 

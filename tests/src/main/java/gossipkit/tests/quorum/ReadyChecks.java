@@ -18,7 +18,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Checks task 3 of "quorum": a member counts Echoes, and sends its Ready when they form a quorum. */
+/** Checks task 3 of "quorum": Ready needs more than (n + f) / 2 Echoes, for n members of which f may be faulty. */
 @Checks("ready")
 public class ReadyChecks {
 

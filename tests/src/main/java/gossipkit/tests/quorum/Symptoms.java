@@ -41,6 +41,7 @@ final class Symptoms {
             return slot.as(kind).from(sender);
         }
 
+        /** Plays this past and then {@code more} on a new node1. Returns only the answers to {@code more}. */
         Answers then(Size size, List<? extends Move> more) {
             Scene scene = Scene.of(
                     Stream.of(List.of(size), moves, more).flatMap(List::stream).toArray(Move[]::new));
@@ -99,9 +100,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /**
-     * Mistake A: the Echo threshold is 2f + 1 for any n. Two groups are needed: for n = 13, f = 2, n / 3 + 1 is 5 too.
-     */
+    /** Mistake A: 2f + 1 Echoes suffice for any n. It takes two groups: at n = 13, f = 2, n / 3 + 1 is 5 too. */
     static void demandThresholdDependsOnSize() {
         SymptomSearch.inEach(PASTS, past -> demandLargerQuorum(past, new Size(10, 1), new Size(13, 2)));
         demandLargerQuorum(PROPOSED, new Size(5, 1), new Size(7, 1));
@@ -200,7 +199,7 @@ final class Symptoms {
                 message.showing(Credential.UNSIGNED));
     }
 
-    /** Fails if an invalid variant of a vote of node4 counts. They come when one more vote would reach a threshold. */
+    /** Fails if an invalid form of node4's vote counts. Those forms arrive one vote short of a threshold. */
     private static void demandNoVote(String clause, String flaw, Function<Message, List<Message>> invalidVariants) {
         Past proposedByNode4 = new Past(propose(4), List.of(propose(4)));
         SymptomSearch.inEach(List.of(NOTHING, proposedByNode4, OWN_SLOT, LATER_SLOT), past -> {
@@ -213,7 +212,7 @@ final class Symptoms {
         });
     }
 
-    /** Fails if the member acts on a message that it must ignore. Replays the run up to that message for the report. */
+    /** Fails if node1 acts on a message whose index {@code mustBeIgnored}. Replays up to there for the report. */
     private static void demandIgnored(
             String clause, String flaw, Past past, List<Message> messages, Predicate<Integer> mustBeIgnored) {
         past.then(FOUR, messages).reactionIndexes().stream()

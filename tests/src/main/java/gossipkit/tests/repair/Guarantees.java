@@ -20,12 +20,12 @@ import net.jqwik.api.Example;
 
 /**
  * Checks the guarantees of the lab "repair". None fails by chance: by rule C1, each undisturbed sync of two different
- * replicas repairs a bucket, and the keys and their buckets are the same with every seed.
+ * replicas repairs a bucket (a leaf of the hash tree), and keys and buckets are the same with every seed.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
-    /** maxBranches is never reached, so a bug in task 5 does not prevent a pass. */
+    /** The limit on differing nodes in one answer is never reached, so a bug in task 5 does not prevent a pass. */
     private static final RepairConfig CONFIG = RepairConfig.defaults().withMaxBranches(256);
 
     /** A shallow tree for runs with many keys, since a correct subject may hash all keys again for each bucket. */
@@ -113,7 +113,7 @@ public class Guarantees {
         spreadWrites(new Store(CONFIG.withMaxBranches(1), "a", "b", "c"));
     }
 
-    /** Two syncs always run at once. */
+    /** Replica a always has two syncs running at once, with b and with c. */
     @Example
     @Check(rules = {})
     void everyWriteReachesAllReplicasWithFaults() {

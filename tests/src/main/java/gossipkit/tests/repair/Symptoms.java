@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 /** Tests replicas for the classic mistakes C and D of the lab "repair". {@link RootsChecks} covers A and B. */
 final class Symptoms {
 
-    /** With an odd depth, the replica that begins a sync sends the Buckets. With an even one, the other does. */
+    /** Both senders of the Buckets message: the replica that begins a sync at odd tree depths, else its peer. */
     private static final List<RepairConfig> CONFIGS =
             List.of(RepairConfig.defaults(), RepairConfig.defaults().withDepth(1));
 

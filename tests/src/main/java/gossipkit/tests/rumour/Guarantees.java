@@ -52,7 +52,8 @@ public class Guarantees {
     }
 
     /**
-     * Each push tick causes a Known, and nine Knowns cool all rumours. So only a late delivery can fail this by chance.
+     * Each push tick causes a Known (the answer "I knew that"), and nine Knowns end the pushing of all rumours. So only
+     * a late delivery can fail this by chance.
      */
     @Example
     @Check(

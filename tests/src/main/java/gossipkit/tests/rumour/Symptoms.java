@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** Tests one member for the classic mistakes of "rumour". It uses no model, so other bugs cannot hide them. */
 final class Symptoms {
 
-    /** A subject that merely counts too many Knowns stops pushing long before this tick. */
+    /** A subject that merely waits for too many Knowns (answers "I knew that") stops pushing long before this tick. */
     private static final int TICKS_MAX = 40;
 
     /** With the usual settings, this many ticks include a pull tick and the tick after it. */
@@ -109,9 +109,10 @@ final class Symptoms {
                 .toList();
     }
 
-    /** Mistake B: a cold rumour is delivered again. A second delivery without any Known is a different bug. */
+    /** Mistake B: a cold (no longer pushed) rumour is delivered again. If that needs no Known, it is another bug. */
     static void demandColdIsNotForgotten() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
+            // The flag says whether Knowns answer the member's Pushes.
             if (secondDelivery(situation, true).isPresent()
                     && secondDelivery(situation, false).isEmpty()) {
                 // Plays the failing run again, because a report shows the latest run.
@@ -163,7 +164,7 @@ final class Symptoms {
         });
     }
 
-    /** The first tick names the peers, so that any later call could send to them. */
+    /** The most Pushes from one call, with {@code size} peers. A tick comes first, so that all calls know the peers. */
     private static int mostPushes(Situation situation, int size) {
         List<Address> peers =
                 IntStream.rangeClosed(1, size).mapToObj(Nodes::address).toList();

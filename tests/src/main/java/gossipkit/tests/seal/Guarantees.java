@@ -37,7 +37,7 @@ public class Guarantees {
     private static final int FLOOD_MESSAGES = 20;
     private static final String LONG_TEXT = "node3 is up. ".repeat(25);
 
-    /** A small window, the usual one, and one with more numbers than a long has bits. */
+    /** How far a number may lie below the highest accepted one: a little, the default, and more than a long's bits. */
     private static final List<Integer> WINDOWS = List.of(8, 64, 80);
 
     @Example
@@ -83,7 +83,7 @@ public class Guarantees {
 
     /**
      * Three neighbours bring bob's messages for four seconds, each at three quarters of its rate. So each needs three
-     * full buckets, and no two can share one. Each third message overtakes two.
+     * full buckets of rate-limit tokens, and no two can share one. Each third message overtakes two.
      */
     private static void admitSteadyTraffic() {
         Inbox inbox = Inbox.withRealDate(CONFIG.withWindow(8).withPeerRate(12).withTotalRate(36));
@@ -138,7 +138,7 @@ public class Guarantees {
         restartAfterWeeks();
     }
 
-    /** The rates are low, since a correct subject may refill the tokens of a week one at a time. */
+    /** The rates are low, since a correct subject may refill a week's rate-limit tokens one at a time. */
     private static void restartAfterWeeks() {
         Inbox inbox = Inbox.withRealDate(CONFIG.withPeerRate(3).withTotalRate(3));
         inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));

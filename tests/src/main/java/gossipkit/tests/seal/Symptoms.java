@@ -37,7 +37,7 @@ final class Symptoms {
         demandNoPoisonOfUnchecked(HOUR_MILLIS);
     }
 
-    /** The last forgery is refused before its signature matters: mallory has no token left, or it is too old. */
+    /** The last forgery is refused before its signature matters: mallory is over her rate limit, or it is too old. */
     private static void demandNoPoisonOfUnchecked(long ageMillis) {
         Scene scene = Scene.begin(SealConfig.defaults().withPeerRate(2));
         ObservedGate alice = scene.gate(ALICE);
@@ -50,6 +50,7 @@ final class Symptoms {
         alice.demandNotPoisoned(BOB, scene.message(BOB, 4, UP));
     }
 
+    /** Bob's messages with the {@code earlier} numbers arrive, then a forgery, then his genuine message 2. */
     private static void demandNoPoison(List<Integer> earlier, String forger, long forgedNumber) {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);

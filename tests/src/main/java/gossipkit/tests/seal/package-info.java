@@ -1,6 +1,6 @@
 /**
- * The checks of the lab {@code seal}. {@code harness} sends messages to a gate, and has the model. {@code debrief} has
- * the experiments of the debrief.
+ * The checks of the lab {@code seal}. {@code harness} sends messages to a gate, and has the model. Here a gate is the
+ * learner's {@code Seal}, and a verdict is its answer to a message. {@code debrief} has the debrief's experiments.
  *
  * <p>A check lists its messages for {@code harness.Traffic}, or takes a random history from {@code harness.Histories}.
  * Each verdict is compared with that of the model, {@code harness.ExpectedGate}. For the first wrong one,

@@ -25,7 +25,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A: merge is a union, so removals are lost. The removed dot (add id) is in a clock or a cloud. */
+    /** Mistake A: merge is a union, so removals are lost. A removed dot (id of an add) is seen, but not alive. */
     static void demandRemovalsArrive() {
         for (String adder : List.of("a", "b")) {
             Dot milk = new Dot(adder, 1);
@@ -80,7 +80,7 @@ final class Symptoms {
         return a.elements().contains(element);
     }
 
-    /** Mistake C: add b:2 is taken as seen because later deltas overtook it: one add, a removal, or many adds. */
+    /** Mistake C: add b:2 is taken as seen because later deltas (partial states) came first: adds or a removal. */
     static void demandLateAddsArrive() {
         List<List<SetState>> overtakers = List.of(
                 List.of(added(new Dot("b", 3), BREAD)),
@@ -162,6 +162,7 @@ final class Symptoms {
         return state(Map.of(), Map.of(), Set.of(dot));
     }
 
+    /** The clock has, for each replica, the number up to which all dots are seen. The cloud lists other seen dots. */
     private static SetState state(Map<Dot, String> alive, Map<String, Long> clock, Set<Dot> cloud) {
         return new SetState(alive, clock, cloud, Map.of(), Map.of());
     }

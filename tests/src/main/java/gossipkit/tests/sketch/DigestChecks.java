@@ -40,7 +40,7 @@ import net.jqwik.api.Provide;
 @Checks("digest")
 public class DigestChecks {
 
-    /** With chosen hashes, no salt can make y a false positive. */
+    /** A salt is a number that goes into every hash. These items have fixed hashes, so y is never a false positive. */
     private static final List<Item> X_AND_Y = List.of(Item.chosen("x", 0, 0), Item.chosen("y", 25, 0));
 
     private static final Set<Bytes> ONLY_X = Item.setOf(X_AND_Y.subList(0, 1));

@@ -70,6 +70,7 @@ public class EstimateChecks {
         demandNoSymptom("E2.used-for-small-counts", isRaw, expected, found + ", about the raw estimate");
     }
 
+    /** {@code ranks} has one hex byte for each register: its rank, or 0 if empty. The filter's bits are arbitrary. */
     private static long estimateOf(String ranks) {
         Registers registers = new Registers(Bytes.parse(ranks));
         SketchSettings settings = Step.SMALL.withPrecision(registers.precision());

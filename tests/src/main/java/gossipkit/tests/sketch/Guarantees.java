@@ -7,8 +7,8 @@ import gossipkit.tests.sketch.history.Workload;
 import net.jqwik.api.Example;
 
 /**
- * Checks the guarantees of the lab "sketch". The seed chooses only the salt, and the rules fix every bit for each salt.
- * A test shows that the reference passes with all {@link Workload#SALTS} salts, so no salt fails correct code.
+ * Checks the guarantees of the lab "sketch". The seed chooses only the salt, a number that goes into every hash. The
+ * rules fix every bit, and a test shows that the reference passes with all {@link Workload#SALTS} salts.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
@@ -49,7 +49,7 @@ public class Guarantees {
         workload().demandSameEstimateAfterDigest();
     }
 
-    /** The subject chooses the salts. Even at a 2 % rate, a digest hides over 25 of 200 items under once in 10^11. */
+    /** The subject chooses the salts. Even at a 2 % rate, the chance of over 25 false hits in 200 is below 1e-11. */
     @Example
     @Check(
             rules = {},

@@ -50,7 +50,7 @@ public class MergeChecks {
         Differences.demandEqual("M2", "registers() of a, as those of union", union.registers(), a.registers());
     }
 
-    /** Classic mistake B: a merge adds up the registers. No other bug gives the sum of the ranks 3 and 6. */
+    /** Classic mistake B: a merge adds up the ranks (register values). No other bug turns 3 and 6 into 9. */
     @Example
     @Check(rules = {"M2", "M3"})
     void ranksAreNotSummed() {

@@ -41,8 +41,8 @@ public class RegistersChecks {
     }
 
     /**
-     * Classic mistake A: the rank counts the bits that select the register, and is too high by the precision. The hash
-     * has its last bit set, so that selecting the register by the lowest bits is not taken for this mistake.
+     * Classic mistake A: the rank also counts the first {@code precision} bits of the hash, which select the register.
+     * The hash has its last bit set, so that selecting the register by the lowest bits is not taken for this mistake.
      */
     @Example
     @Check(rules = {"H2", "H3"})
@@ -100,6 +100,7 @@ public class RegistersChecks {
         }
     }
 
+    /** Adds one item to a new sketch. {@code first} is the half of its hash that decides its register and rank. */
     private static Registers afterAdding(int precision, long first) {
         Item x = Item.chosen("x", first, 1);
         Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision), Item.hasherOf(List.of(x)))

@@ -1,9 +1,7 @@
 package gossipkit.tests.story;
 
 /**
- * A position in a {@link Story}, the recorded run from which a report draws its diagram.
- *
- * @param events how many of its events come before; negative if the story no longer reaches back so far
- * @param at when it is, in the story's unit
+ * A position in a {@link Story}, the recorded run from which a report draws its diagram: after {@code events} events,
+ * at the time {@code at} in the story's unit. {@code events} is negative if the story no longer reaches back so far.
  */
 public record Moment(int events, long at) {}

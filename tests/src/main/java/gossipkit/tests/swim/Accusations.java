@@ -22,7 +22,7 @@ import java.util.function.Function;
  *
  * @param others the number of peers that the member knows
  * @param ahead how far each accusation is above the member's incarnation, as after a restart
- * @param before what happens before each accusation
+ * @param before a call on the member before each accusation
  */
 record Accusations(
         int others,
@@ -81,7 +81,7 @@ record Accusations(
 
     /**
      * Plays one run for each count of accusations. A member that ignores an accusation (another bug) may still send its
-     * old claim. So an answer counts as a refutation only if the run without the last accusation gives another.
+     * old claim. So an answer counts as a refutation only if it differs from the answer without the last accusation.
      */
     private void judge(int... counts) {
         for (int count : counts) {

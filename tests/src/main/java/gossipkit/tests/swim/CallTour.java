@@ -32,7 +32,7 @@ final class CallTour {
     private int lastNumber;
     private long incarnation;
 
-    /** @param observer gets each call in words, and its actions with those of the timers of the next period */
+    /** @param observer gets a description of each call, and the actions of the call and of the next period's timers */
     CallTour(GossipConfig config, int others, BiConsumer<String, Actions> observer) {
         this.member = SoloMember.start(config.withSuspicionMultiplier(15));
         this.observer = observer;
@@ -79,7 +79,7 @@ final class CallTour {
         call("a tick", () -> answerPings(member.tick()));
     }
 
-    /** A member goes from each state to each: at its incarnation, and with new metadata at a new address. */
+    /** Takes one peer from each state to each: at the same incarnation, and at a higher one from a new address. */
     private void everyChange() {
         member.learns(others);
         for (MemberState from : MemberState.values()) {

@@ -52,7 +52,7 @@ final class FailedProbes {
         this.judge = judge;
     }
 
-    /** Short runs with no relay, with one, and with enough. */
+    /** Short runs with 1, 2 and 5 peers: no relay, one, and enough. {@code judge} gets each failed probe. */
     static void playAmongFew(int task, Consumer<Failure> judge) {
         for (int others : List.of(1, 2, 5)) {
             new FailedProbes(task, 0, CONFIG, others, judge).play(0);
@@ -61,7 +61,7 @@ final class FailedProbes {
 
     /** No run has indirectProbes 1, where one relay too few would look like no indirect probe. */
     static void play(int task, long stream, Consumer<Failure> judge) {
-        // The number before the judge counts the peers. The argument of play counts periods without a failure.
+        // stream picks the member's random numbers. 5 is the number of peers, and 130 that of calm periods.
         new FailedProbes(task, stream, CONFIG, 5, judge).play(130);
         new FailedProbes(task, stream, CONFIG, 2, judge).play(0);
         new FailedProbes(task, stream, CONFIG.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)

@@ -66,6 +66,7 @@ enum Growth {
     private final String unit;
     private final int middleSize;
 
+    /** @param middleSize a cluster size between SMALL and LARGE, up to which growth is tolerated */
     Growth(String clause, String unit, int middleSize) {
         this.clause = clause;
         this.unit = unit;
@@ -74,6 +75,7 @@ enum Growth {
 
     abstract int amount(Actions actions);
 
+    /** The highest {@link #amount} for one call that is accepted without comparing cluster sizes. */
     abstract int tolerated(GossipConfig config);
 
     void demandNone() {

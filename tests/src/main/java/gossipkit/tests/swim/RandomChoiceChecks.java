@@ -189,6 +189,7 @@ public class RandomChoiceChecks {
                 "only to ALIVE members");
     }
 
+    /** Starts a member. {@code stream}, which comes from a property's seed if it has one, picks its random numbers. */
     private static SoloMember start(GossipConfig config, long stream) {
         SoloMember member = SoloMember.start(config, stream);
         member.demandSomeMember();

@@ -15,10 +15,8 @@ final class SkippedRelays {
     private SkippedRelays() {}
 
     /**
-     * The run shows classic mistake A only if other random numbers show it too. Otherwise the member draws its relays
-     * badly, which costs points in other checks, but not the pass.
-     *
-     * @param run plays the run with a random stream, of which 0 is the usual one
+     * Plays {@code run} with random stream 0, the usual one. It shows classic mistake A only if other streams do too.
+     * Otherwise the member draws its relays badly, which costs points in other checks, but not the pass.
      */
     static void demandNoneExceptByChance(LongConsumer run) {
         Runnable usual = () -> run.accept(0);

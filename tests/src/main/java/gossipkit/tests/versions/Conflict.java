@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 
 /**
  * Tests for the classic mistakes of the lab "versions" in one situation: replica b holds the value 01, which a client
- * has read with the context {@code seen}, and 02, which it has not. Other wrong results are left to other checks.
+ * has read with the context {@code seen}, and 02, which it has not. A dot names one write or delete, a context is a set
+ * of dots, and an answer is the context that a write or delete returns. Other wrong results are left to other checks.
  */
 record Conflict(Register b, Context seen) {
 

@@ -3,8 +3,8 @@
  * has the experiments of the debrief.
  *
  * <p>A check gives its steps to {@code harness.History}. The model, {@code harness.Past}, knows what each replica
- * should hold. {@code harness.Inspection} compares a register with that, and {@code harness.Clauses} names the broken
- * clause. The {@code Referee} fails the check only for findings of the check's own task or rules.
+ * should hold. {@code harness.RegisterChecker} compares a register with that, and {@code harness.Clauses} names the
+ * broken clause. The {@code Referee} fails the check only for findings of the check's own task or rules.
  *
  * <p>A clause of {@code lab.yaml} is a string in the code, so search for its id, as in {@code "E1.name-is-new"}.
  */

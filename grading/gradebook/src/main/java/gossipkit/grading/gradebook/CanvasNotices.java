@@ -31,7 +31,7 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                 .toList();
     }
 
-    /** The learner's group without excused members. Canvas names a download after a group only if marks are shared. */
+    /** The learner's team, except the excused. Canvas names a download after a group only if marks are shared. */
     private List<Learner> groupOf(Learner learner) {
         return attribution.submissionsOf(learner).stream()
                 .filter(submission -> submission.learnerId().isPresent())
@@ -42,12 +42,12 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
 
     private Optional<Notice> groupMarkNotice(Learner learner) {
         List<Learner> group = groupOf(learner);
-        long different = group.stream()
+        long distinctMarks = group.stream()
                 .map(member -> uploadOf(member).orElse(file.cellOf(member).text()))
                 .map(cell -> CellNumbers.parse(cell).map(BigDecimal::stripTrailingZeros))
                 .distinct()
                 .count();
-        if (different < 2 || group.stream().allMatch(member -> uploadOf(member).isEmpty())) {
+        if (distinctMarks < 2 || group.stream().allMatch(member -> uploadOf(member).isEmpty())) {
             return Optional.empty();
         }
         return notice(
@@ -62,15 +62,15 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                 .map(file::written);
     }
 
-    /** The kit assumes that the instructor set any mark that it did not export. Warns if Canvas may have set it. */
+    /** A mark that the kit did not export counts as the instructor's. Warns if Canvas may have set it instead. */
     private Optional<Notice> alteredMarkNotice(Learner learner) {
         RosterCell cell = file.cellOf(learner);
         Optional<BigDecimal> sent = CellNumbers.parse(cell.lastExported());
         Optional<BigDecimal> stored = CellNumbers.parse(cell.text());
-        boolean isKept = marks.apply(learner)
+        boolean hasConflict = marks.apply(learner)
                 .flatMap(mark -> file.conflict(learner, mark))
                 .isPresent();
-        if (!isKept || cell.source().isPresent() || sent.isEmpty() || stored.isEmpty()) {
+        if (!hasConflict || cell.source().isPresent() || sent.isEmpty() || stored.isEmpty()) {
             return Optional.empty();
         }
         String found = "the kit exported " + cell.lastExported() + ", and Canvas has " + cell.text() + ", perhaps ";

@@ -41,7 +41,7 @@ public final class ExportRecord {
      * @param kind what was graded, such as the code or the tests
      * @param mark the text of the cell; empty if the instructor had entered the same mark before
      * @param remark the kit's text in the comment
-     * @param migrated whether it comes from a release that kept no copy of the adjustments
+     * @param migrated whether it was recovered from an older release's files, which have no copy of the adjustments
      */
     record Export(String column, String learner, String kind, String mark, String remark, boolean migrated) {}
 
@@ -91,7 +91,7 @@ public final class ExportRecord {
         }
     }
 
-    /** Recovers the exports from the import file. Its marks that differ from final.csv are the instructor's. */
+    /** Recovers the exports from the import file. A mark there that differs from final.csv is the instructor's. */
     private static List<Export> migrate(Path out, String assignment, String kind) {
         Roster roster = Roster.of(Table.read(out.resolve(Gradebook.IMPORT), Roster.LAYOUT, warning -> {}));
         RosterFormat format = roster.format().orElseThrow();

@@ -54,7 +54,7 @@ record LearnerResult(
                 roster.labelOf(learner), problem.orElseThrow().text());
     }
 
-    /** All notices of this learner, including one for a missing or unwritten mark, a 0, or a missed pass. */
+    /** All notices. Adds one for a missing or unwritten mark, a 0 or a missed pass, unless --adjust settles it. */
     List<ListedNotice> listed(Roster roster, int passMark, LearnerTerms terms) {
         Optional<Notice> outcome = problem.map(this::noticeOf)
                 .or(() -> noticeOfZeroOrNoPass(mark.orElseThrow(), passMark))

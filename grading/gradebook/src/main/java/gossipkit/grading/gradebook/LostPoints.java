@@ -49,7 +49,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         return losses;
     }
 
-    /** A limit often keeps later checks from running, so both share one notice and one other score. */
+    /** A limit often keeps later checks from running, so stopped and unrun checks share one notice. */
     private static Optional<LostPoints> lossFromUnfinishedChecks(GradeReport report) {
         List<CheckReport> unfinished = Stream.concat(report.failures().stream(), report.unmetGuarantees().stream())
                 .filter(check -> check.hitLimit() || check.didNotRun())
@@ -78,6 +78,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
                 Optional.of(Score.of(ifAllPassed))));
     }
 
+    /** A copy that has passed, with all details of its failure left empty. */
     private static CheckReport asPassed(CheckReport check) {
         return new CheckReport(
                 check.id(),

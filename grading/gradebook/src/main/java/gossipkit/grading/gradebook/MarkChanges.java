@@ -18,19 +18,19 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
 
     /** A line for each learner, safe to print. */
     public List<String> lines() {
-        Map<RecordedMark, RecordedMark> earlier = new IdentityHashMap<>();
-        Set<RecordedMark> gone = new LinkedHashSet<>(before.marks());
-        identities().forEach(identity -> pair(identity, earlier, gone));
+        Map<RecordedMark, RecordedMark> oldByNew = new IdentityHashMap<>();
+        Set<RecordedMark> unpaired = new LinkedHashSet<>(before.marks());
+        identities().forEach(identity -> pair(identity, oldByNew, unpaired));
         List<String> lines = new ArrayList<>();
         for (RecordedMark now : after.marks()) {
-            RecordedMark old = earlier.get(now);
+            RecordedMark old = oldByNew.get(now);
             if (old == null && now.hasMark()) {
                 lines.add(label(now, after) + ": no mark -> " + now.result() + "; new in this run");
             } else if (old != null && !old.result().equals(now.result())) {
                 lines.add(label(now, after) + ": " + change(old, now));
             }
         }
-        gone.stream()
+        unpaired.stream()
                 .filter(RecordedMark::hasMark)
                 .forEach(old -> lines.add(label(old, before) + ": " + old.result() + " -> no mark; not in this run"));
         return lines.stream()
@@ -51,16 +51,16 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
     /** Pairs new marks with earlier ones. Learners may share an earlier mark: without a roster, a team has one. */
     private void pair(
             Function<RecordedMark, String> identity,
-            Map<RecordedMark, RecordedMark> earlier,
+            Map<RecordedMark, RecordedMark> oldByNew,
             Set<RecordedMark> unpaired) {
         Map<String, List<RecordedMark>> candidates = unpaired.stream()
                 .filter(old -> !identity.apply(old).isEmpty())
                 .collect(Collectors.groupingBy(identity));
         for (RecordedMark now : after.marks()) {
             List<RecordedMark> found = candidates.getOrDefault(identity.apply(now), List.of());
-            if (!earlier.containsKey(now)
+            if (!oldByNew.containsKey(now)
                     && found.stream().map(RecordedMark::result).distinct().count() == 1) {
-                earlier.put(now, found.get(0));
+                oldByNew.put(now, found.get(0));
                 found.forEach(unpaired::remove);
             }
         }
@@ -96,25 +96,25 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         } else if (factors.isEmpty() || factors.stream().anyMatch(MarkFactor::comesFromGrading)) {
             changedInputs(old, now).ifPresent(causes::add);
         }
-        factors.forEach(factor -> causes.add(factor.words + ": " + factor.in(old) + " -> " + factor.in(now)));
+        factors.forEach(factor -> causes.add(factor.words + ": " + factor.valueIn(old) + " -> " + factor.valueIn(now)));
         return causes;
     }
 
     /** The causes if the earlier run is from an old release, which recorded only the score and the mark. */
     private static List<String> guessedCauses(RecordedMark old, RecordedMark now) {
-        if (old.adjustment().isEmpty() || now.adjustment().isEmpty()) {
+        if (old.markMinusScore().isEmpty() || now.markMinusScore().isEmpty()) {
             return List.of();
         }
         List<String> causes = new ArrayList<>();
-        boolean adjusted = !old.adjustment().equals(now.adjustment());
-        if (!adjusted || !MarkFactor.SCORE.in(old).equals(MarkFactor.SCORE.in(now))) {
+        boolean adjusted = !old.markMinusScore().equals(now.markMinusScore());
+        if (!adjusted || !MarkFactor.SCORE.valueIn(old).equals(MarkFactor.SCORE.valueIn(now))) {
             String knownChanges =
                     changedInputs(old, now).map(inputs -> inputs + ", and ").orElse("");
             causes.add("cause unknown: " + knownChanges + "the last run did not record the code or the course");
         }
         if (adjusted) {
             causes.add("lateness, --adjust and the course's rules add: "
-                    + old.adjustment().orElseThrow() + " -> " + now.adjustment().orElseThrow());
+                    + old.markMinusScore().orElseThrow() + " -> " + now.markMinusScore().orElseThrow());
         }
         return causes;
     }

@@ -83,14 +83,14 @@ public enum MarkFactor {
             case MAX_DAYS -> noMarkSetByHand && inBoth && !bothMarked;
             default -> noMarkSetByHand;
         };
-        return isRelevant && !in(old).equals(in(now));
+        return isRelevant && !valueIn(old).equals(valueIn(now));
     }
 
     boolean comesFromGrading() {
         return this == SCORE || this == TESTS || this == CAN_PASS;
     }
 
-    String in(RecordedMark mark) {
+    String valueIn(RecordedMark mark) {
         return mark.factors().getOrDefault(this, "none");
     }
 

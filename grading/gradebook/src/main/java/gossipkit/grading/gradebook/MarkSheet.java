@@ -51,11 +51,11 @@ public record MarkSheet(
             Upload upload) {
         Map<String, List<Author>> authors = new HashMap<>();
         for (LearnerResult result : results) {
-            String name = Harmless.name(roster.labelOf(result.learner()));
+            String label = Harmless.name(roster.labelOf(result.learner()));
             for (Submission submission : result.submissions()) {
-                String own = Harmless.name(submission.name());
-                authors.computeIfAbsent(own, first -> new ArrayList<>())
-                        .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
+                String key = Harmless.name(submission.name());
+                authors.computeIfAbsent(key, first -> new ArrayList<>())
+                        .add(new Author(roster.format().isPresent() ? label : key, result.mark(), result.isWritten()));
             }
         }
         return new MarkSheet(problems, notices, authors, total(results, notices), upload);

@@ -21,11 +21,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/**
- * Writes the two files to upload to Moodle (the marks, and a zip of reports), and lists the steps to take there.
- *
- * @param reportNames the files that a learner gets
- */
+/** Writes the two files to upload to Moodle (the marks, and a zip of reports), and lists the steps to take there. */
 record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
         implements PlatformUpload {
 
@@ -144,7 +140,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
         return text + PlatformUpload.numbered(steps);
     }
 
-    /** Moodle misreads its own dates in most languages and time zones, and then skips rows that were graded before. */
+    /** A regrade needs the tick, since Moodle misreads its own dates in most languages and time zones. */
     private String stepToUploadMarks(Map<Learner, Mark> changed, Path out) {
         return "Choose \"Upload grading worksheet\", and upload "
                 + out.resolve(FOLDER).resolve(MARKS) + " ("

@@ -20,8 +20,8 @@ final class NameMask implements UnaryOperator<String> {
     /** Reports write letters beyond ASCII as Java's escapes. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
 
-    private static final Pattern TOKEN = Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}]|" + ESCAPE + ")++");
-    private static final Pattern WORD_PART =
+    private static final Pattern WORD = Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}]|" + ESCAPE + ")++");
+    private static final Pattern CAMEL_CASE_PART =
             Pattern.compile("\\p{Lu}?[\\p{Ll}\\p{M}]+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
 
     /** Short words and numbers stay visible: they mostly come from the kit's own text. */
@@ -41,12 +41,12 @@ final class NameMask implements UnaryOperator<String> {
 
     @Override
     public String apply(String text) {
-        return TOKEN.matcher(text).replaceAll(token -> {
-            String plain = ESCAPE.matcher(token.group())
+        return WORD.matcher(text).replaceAll(word -> {
+            String decoded = ESCAPE.matcher(word.group())
                     .replaceAll(
                             code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
-            String hidden = WORD_PART.matcher(masked(plain)).replaceAll(part -> masked(part.group()));
-            return Matcher.quoteReplacement(hidden.equals(plain) ? token.group() : Legible.line(hidden));
+            String hidden = CAMEL_CASE_PART.matcher(masked(decoded)).replaceAll(part -> masked(part.group()));
+            return Matcher.quoteReplacement(hidden.equals(decoded) ? word.group() : Legible.line(hidden));
         });
     }
 

@@ -50,11 +50,11 @@ public record RecordedMark(
     }
 
     public boolean differsFromScore() {
-        return adjustment().filter(points -> points.signum() != 0).isPresent();
+        return markMinusScore().filter(points -> points.signum() != 0).isPresent();
     }
 
-    Optional<BigDecimal> adjustment() {
+    Optional<BigDecimal> markMinusScore() {
         return CellNumbers.parse(mark)
-                .flatMap(points -> CellNumbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));
+                .flatMap(points -> CellNumbers.parse(MarkFactor.SCORE.valueIn(this)).map(points::subtract));
     }
 }

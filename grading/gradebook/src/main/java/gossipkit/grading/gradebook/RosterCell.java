@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 
 /**
  * A learner's mark and comment in the downloaded roster. Comparing them with the kit's earlier exports shows whether
- * the kit or the instructor entered them.
+ * the kit or the instructor entered them. A remark is the kit's text in the comment: how the mark was computed.
  *
  * @param comment in the form that the platform imports
  * @param exports what the kit has exported to this cell, the oldest first
  */
 record RosterCell(MarkColumn column, String text, String comment, List<Export> exports) {
 
-    /** Matches late days or a correction in a recorded remark. */
+    /** Matches late days or a correction in a recorded remark, such as {@code reason: -5.0} after a semicolon. */
     private static final Pattern ADJUSTMENT = Pattern.compile("(?<=; )[^;]+: [-+]\\d+\\.\\d(?=;|$)");
 
     boolean isEmpty() {
@@ -100,6 +100,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 .max(Comparator.comparing(export -> export.remark().length()));
     }
 
+    /** Finds the export's remark at the start of the comment, a line or a sentence, or after an HTML tag. */
     private Matcher remarkMatcher(Export export) {
         String forms =
                 CommentHtml.exportedForms(export.remark()).map(Pattern::quote).collect(Collectors.joining("|"));

@@ -46,7 +46,7 @@ public final class ScoreInputs {
                 List.of(points, mistakes, lab.terms().dropped(), lab.java().number())
                                 .toString()
                         + (lab.terms().rules() ? "" : " rules=false"));
-        shared.put(Input.CHECKS, Fingerprint.ofChecks(lab, true));
+        shared.put(Input.CHECKS, Fingerprint.ofChecks(lab, /* withCourse= */ true));
         shared.put(Input.SEED, seed.toString());
         shared.put(Input.ISOLATION, isolation);
         shared.put(Input.KIT, KitVersion.text());

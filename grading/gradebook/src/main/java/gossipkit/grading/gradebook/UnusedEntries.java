@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Creates notices for a learner's entries in the instructor's tables ({@code --adjust}) that have no effect.
+ * Creates notices for a learner's entries in the instructor's tables (--adjust, --late) that have no effect.
+ * A quoted word such as "until" is a column there. {@link LearnerTerms} explains typed and adjusted days.
  *
  * @param own the learner's submissions
  */
@@ -61,14 +62,15 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
         return columns;
     }
 
-    private Optional<Notice> noticeOfCappedPoints(Mark with, Mark without) {
+    private Optional<Notice> noticeOfCappedPoints(Mark corrected, Mark uncorrected) {
         Points typed =
                 terms.corrections.stream().map(LearnerTerms.Correction::points).reduce(Points.ZERO, Points::plus);
-        Points change = with.points().minus(without.points());
+        Points change = corrected.points().minus(uncorrected.points());
         if (Math.abs(change.tenths()) >= Math.abs(typed.tenths())) {
             return Optional.empty();
         }
-        String limit = with.capped() || without.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
+        String limit =
+                corrected.capped() || uncorrected.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
         return Optional.of(notice(
                 "\"points\" of " + typed + " change the mark by " + change + ", because " + limit,
                 "to set the mark yourself, enter \"mark\" in place of \"points\" in --adjust"));

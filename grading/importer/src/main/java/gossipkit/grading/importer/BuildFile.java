@@ -60,6 +60,7 @@ public record BuildFile(Path file) {
                     .mergingErrors()
                     .run();
             if (!run.succeeded() || !Files.exists(list)) {
+                // Drops colour codes, the log level and Maven's closing help text.
                 String reason = run.output()
                         .replaceAll("(?s)\\e\\[\\d*m|\\[ERROR]|-> \\[Help.*", "")
                         .replaceAll("\\s+", " ");

@@ -94,8 +94,8 @@ final class CompiledExercise {
     }
 
     /**
-     * Learners may call a class that the starter shares with the solution, even if no test does. A class that the
-     * grader cannot run, such as a GUI, is not compiled here and stays in the starter.
+     * Adds the classes that are the same in the solution and in the {@code --starter} folder. Learners may call them,
+     * even if no test does. A class that the grader cannot run, such as a GUI, is not added and stays in the starter.
      */
     private void addSharedClasses(EarlierLab earlier) throws IOException {
         List<ExerciseSource> shared = new ArrayList<>(folder.sources());
@@ -125,6 +125,7 @@ final class CompiledExercise {
         }
     }
 
+    /** Whether the file has a TODO, or only types without members. */
     private static boolean isUnfinished(ExerciseSource source) {
         return source.text().contains("TODO")
                 || new SourceMembers(source.text()).tokens().size()

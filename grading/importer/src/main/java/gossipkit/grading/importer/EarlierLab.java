@@ -44,7 +44,7 @@ final class EarlierLab {
     private final LabYamlEditor items;
     private final SortedMap<String, FileRole> roles = new TreeMap<>();
     private final SortedSet<String> checks = new TreeSet<>();
-    private final Optional<Lab> ofOldRelease;
+    private final Optional<Lab> oldLayoutLab;
     private final Supplier<Optional<Lab>> build;
 
     /** @throws UsageError if the lab was not imported, or its lab.yaml is not valid YAML */
@@ -69,8 +69,8 @@ final class EarlierLab {
         }
         build = () -> LegacyImportReader.orCurrent(course, lab)
                 .map(sources -> ProjectBuild.lab((ProjectSources) sources, release));
-        ofOldRelease = exists() && !course.isProject(lab) ? build.get() : Optional.empty();
-        ofOldRelease.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
+        oldLayoutLab = exists() && !course.isProject(lab) ? build.get() : Optional.empty();
+        oldLayoutLab.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
         items = card().in("exercise").in("items");
         items.keys()
                 .forEach(task -> items.in(task).in("weights").keys().forEach(name -> checks.add(task + "." + name)));
@@ -82,14 +82,14 @@ final class EarlierLab {
 
     /** Whether the lab has the layout of releases 1.2.0 and 1.3.0: four modules, and no copy of the project. */
     boolean hasOldLayout() {
-        return ofOldRelease.isPresent();
+        return oldLayoutLab.isPresent();
     }
 
     /** Whether the lab has strict step limits, so that all tests grade speed too. False if it no longer builds. */
     boolean isStrict() {
         try {
             return exists()
-                    && ofOldRelease.or(build).filter(CheckLimits::isStrict).isPresent();
+                    && oldLayoutLab.or(build).filter(CheckLimits::isStrict).isPresent();
         } catch (UsageError needsRepair) {
             return false;
         }
@@ -112,14 +112,13 @@ final class EarlierLab {
     /** The role that a file keeps, even after a move. An unused file keeps none, since a test may need it now. */
     Optional<FileRole> roleOf(ExerciseSource source) {
         if (hasOldLayout()) {
-            ProjectOutline outline = ofOldRelease.orElseThrow().project().outline();
+            ProjectOutline outline = oldLayoutLab.orElseThrow().project().outline();
             Predicate<String> isDeclared = type -> source.types().contains(ClassFiles.simpleName(type));
             return outline.types().stream()
                     .filter(isDeclared)
                     .findFirst()
                     .map(type -> outline.given().contains(type) ? FileRole.GIVEN : FileRole.LEARNER);
         }
-
         return roleOf(source.path())
                 .or(() -> roles.keySet().stream()
                         .filter(path -> ("/" + path).endsWith("/" + source.inPackage()))
@@ -132,6 +131,7 @@ final class EarlierLab {
         return roleOf(source.path()).equals(Optional.of(FileRole.UNUSED));
     }
 
+    /** The hidden test classes and members in lab.yaml, with nested classes written as {@code Outer$Inner}. */
     List<String> hiddenMembers() {
         return imported.texts("hidden").stream()
                 .map(name -> name.replaceAll("(\\b\\p{Lu}\\w*)\\.", "$1\\$"))
@@ -144,7 +144,6 @@ final class EarlierLab {
     }
 
     boolean hasTest(ExerciseSource file, String method) {
-
         return items.keys().stream()
                 .filter(task ->
                         classesOf(task).stream().map(ClassFiles::simpleName).anyMatch(file.types()::contains))
@@ -157,7 +156,7 @@ final class EarlierLab {
 
     /** The full names of the test classes of a task. */
     List<String> classesOf(String task) {
-        Stream<String> annotated = ofOldRelease.stream()
+        Stream<String> annotated = oldLayoutLab.stream()
                 .flatMap(old -> CheckCatalogue.shownClasses(old).stream())
                 .filter(type -> type.getAnnotation(Checks.class).value().equals(task))
                 .map(Class::getName);
@@ -180,7 +179,7 @@ final class EarlierLab {
                 : new TreeMap<>();
     }
 
-    /** Returns the existing starter if replacing it with the proposed one would lose the teacher's work. */
+    /** The existing starter, if replacing it would lose the teacher's work. A hash in lab.yaml reveals edits. */
     Optional<ImportedStarter> starterInsteadOf(ImportedStarter proposed) throws IOException {
         SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
                 ? CodeSources.contents(
@@ -205,6 +204,7 @@ final class EarlierLab {
         return imported.texts("testsOnly").contains("true");
     }
 
+    /** Whether the starter is <i>named</i>: an earlier import took it from the option {@code --starter}. */
     boolean hasNamedStarter() {
         return imported.texts("starterHash").stream().anyMatch(Origin.NAMED::isOf);
     }
@@ -219,7 +219,7 @@ final class EarlierLab {
             return new TreeMap<>();
         }
         SortedMap<String, Path> files = StarterFolder.filesIn(root.resolve("starter"));
-        boolean isSideBySide = roles.keySet().stream()
+        boolean hasVersionFolders = roles.keySet().stream()
                 .anyMatch(path -> roles.get(path) == FileRole.LEARNER && StarterFolder.isInVersion(path));
         for (String path : published()) {
             Path file = root.resolve("project").resolve(path);
@@ -228,13 +228,13 @@ final class EarlierLab {
                     .anyMatch(member ->
                             path.endsWith(ClassFiles.simpleName(member.replaceFirst("[#$].*", "")) + ".java"));
             if (Files.exists(file) && !isGivenClass && !hasHiddenPart) {
-                files.putIfAbsent(isSideBySide ? StarterFolder.withoutVersion(path) : path, file);
+                files.putIfAbsent(hasVersionFolders ? StarterFolder.withoutVersion(path) : path, file);
             }
         }
         return files;
     }
 
-    /** The paths that the teacher had made public. */
+    /** The paths that the teacher handed out on purpose, for example with {@code --given}. */
     List<String> published() {
         return imported.texts("published");
     }

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of the project that {@code lab import} reads. If the project holds both a starter and a reference, this
- * class tells them apart. A <i>named</i> starter is one that the option {@code --starter} names.
+ * The files of the teacher's project (the <i>exercise</i>) that {@code lab import} reads. If it holds both a starter
+ * and a reference, this class tells them apart. A <i>named</i> starter is one that the option {@code --starter} names.
  */
 final class ExerciseFolder {
     /** The folder of the reference in an exercise from exercism.org. */
@@ -110,6 +110,7 @@ final class ExerciseFolder {
                 .forEach(pointFiles::add);
         chooseAmongCopies(
                 all,
+                // False sorts first, so the copy that is most likely the reference comes last.
                 Comparator.comparing((ExerciseSource one) -> !starter.contains(one))
                         .thenComparing(
                                 one -> solution.filter(one.file()::startsWith).isPresent())
@@ -117,6 +118,7 @@ final class ExerciseFolder {
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
         usesReflection = sources.stream().map(ExerciseSource::text).anyMatch(REFLECTION.asPredicate());
+        // Without a named starter, a top folder with a name such as "template" supplies the starter's files.
         if (!starterFiles.isNamed()) {
             starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isTestCode(one));
             starter.stream()
@@ -145,8 +147,7 @@ final class ExerciseFolder {
         return path.endsWith(".java") || !isAskedFor && !isRead;
     }
 
-    /** Whether builds usually write that file. */
-    static boolean isBuilt(String path) {
+    static boolean isUsuallyBuildOutput(String path) {
         return BUILD_PRODUCT.matcher(path).matches()
                 || IN_OUTPUT_FOLDER.matcher(path).matches();
     }
@@ -340,7 +341,7 @@ final class ExerciseFolder {
                         && reachedFrom(List.of(source)).stream().anyMatch(ExerciseSource::declaresTests);
     }
 
-    /** The files whose types one file names. */
+    /** The files that {@code source} uses directly, in its code or by reflection. */
     List<ExerciseSource> usedBy(ExerciseSource source) {
         return usedBy.computeIfAbsent(
                 source,

@@ -28,11 +28,10 @@ final class ExerciseJars {
 
     private static final Pattern CLASS_NAME = Pattern.compile("[a-z][\\w$]*+(?:/[\\w$]++)++");
 
-    /** The classes of each jar, with names such as {@code org/mockito/Mock}. */
+    /** The classes of each candidate jar, required or not, with names such as {@code org/mockito/Mock}. */
     private final Map<Path, Set<String>> classes = new LinkedHashMap<>();
 
     private final Set<Path> required = new LinkedHashSet<>();
-
     private final Map<Path, Set<String>> offered = new LinkedHashMap<>();
 
     /** Adds jars for learners' own tests alone. Submissions and the teacher's tests never get them. */
@@ -88,7 +87,7 @@ final class ExerciseJars {
         }
     }
 
-    /** Learners get the jars, so a jar with a secret class is dropped, or refused if the lab requires it. */
+    /** Learners get all jars. So this drops an offered jar with a secret class, and refuses a required one. */
     void requireNoClassOf(List<ExerciseSource> secret) {
         secret.forEach(source -> offered.values()
                 .removeIf(names -> names.contains(source.qualifiedName().replace('.', '/'))));

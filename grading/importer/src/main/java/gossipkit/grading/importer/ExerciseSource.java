@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * A Java file of the project that {@code lab import} reads, with the names that it declares and uses.
  *
- * @param path its path in the exercise, or in a starter that lies elsewhere
+ * @param path its path relative to the project, or to a starter that lies elsewhere
  * @param types the simple names of its top-level types, first the one that the file is named after
  * @param words the tokens of its text
  */

@@ -66,7 +66,7 @@ public final class FreeTests {
         }
     }
 
-    /** Runs the check with seed 1 on the given classes alone. */
+    /** Whether the check passes (with seed 1) on the given files alone, and tests no constant of the learner's. */
     boolean passesWithoutLearner(CheckInfo check) {
         return runner.run(givenClasses, check, 1, limits).ending().kind() == CheckAnswer.Kind.PASSED
                 && !mayTestAConstant(check);

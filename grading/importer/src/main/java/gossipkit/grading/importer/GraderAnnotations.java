@@ -25,7 +25,7 @@ import javax.lang.model.util.ElementFilter;
 /**
  * Reads the points and the visibility that a teacher's tests declare for another grader, as in {@code @GradedTest}.
  * Annotations are matched by simple name, because courses copy them into their own packages. They are read from javac's
- * symbols, because not all copies are retained in class files.
+ * symbols, because not all copies are retained in class files. Each string that names an annotation is a regex.
  */
 final class GraderAnnotations {
 
@@ -104,34 +104,34 @@ final class GraderAnnotations {
         onMethod.keySet().stream()
                 .collect(Collectors.groupingBy(CheckInfo::type))
                 .forEach((type, checks) -> {
-                    Map<String, BigDecimal> ofClass = checks.stream()
+                    Map<String, BigDecimal> byCheck = checks.stream()
                             .collect(Collectors.toMap(
                                     CheckInfo::id,
-                                    check -> points(check).multiply(BigDecimal.valueOf(rows.applyAsInt(check)))));
-                    BigDecimal sum = ofClass.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
-                    ofClass(type, "totalValue|value")
+                                    check -> pointsOfTest(check).multiply(BigDecimal.valueOf(rows.applyAsInt(check)))));
+                    BigDecimal sum = byCheck.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+                    classValue(type, "totalValue|value")
                             .filter(total -> sum.signum() > 0)
-                            .ifPresent(total -> ofClass.replaceAll(
+                            .ifPresent(total -> byCheck.replaceAll(
                                     (id, weight) -> weight.multiply(total).divide(sum, MathContext.DECIMAL32)));
-                    ofClass.forEach((id, weight) -> weights.put(
+                    byCheck.forEach((id, weight) -> weights.put(
                             id, new BigDecimal(weight.stripTrailingZeros().toPlainString())));
                 });
         return weights;
     }
 
-    private BigDecimal points(CheckInfo check) {
+    private BigDecimal pointsOfTest(CheckInfo check) {
         boolean needsAnnotation = all(onMethod)
                         .anyMatch(one ->
                                 one.is(REQUIRED_FOR_POINTS) && points(one).isPresent())
                 && onClass.get(check.type()).stream().noneMatch(one -> one.is(CLASS_TOTAL));
-        List<SourceAnnotation> own = onMethod.get(check);
+        List<SourceAnnotation> onTest = onMethod.get(check);
         return Stream.of(
-                        own.stream().filter(one -> one.is(POINTS)),
-                        own.stream(),
+                        onTest.stream().filter(one -> one.is(POINTS)),
+                        onTest.stream(),
                         onClass.get(check.type()).stream().filter(one -> one.is("Tag")))
                 .flatMap(annotations -> annotations.flatMap(one -> points(one).stream()))
                 .findFirst()
-                .or(() -> ofClass(check.type(), "defaultValue|defaultMethodWeight"))
+                .or(() -> classValue(check.type(), "defaultValue|defaultMethodWeight"))
                 .orElse(needsAnnotation ? BigDecimal.ZERO : BigDecimal.ONE);
     }
 
@@ -147,7 +147,7 @@ final class GraderAnnotations {
         return annotation.number("max_score|maxScore|points|value").filter(any -> annotation.is(POINTS));
     }
 
-    private Optional<BigDecimal> ofClass(Class<?> type, String elements) {
+    private Optional<BigDecimal> classValue(Class<?> type, String elements) {
         return onClass.get(type).stream()
                 .filter(one -> one.is(CLASS_TOTAL))
                 .flatMap(one -> one.number(elements).stream())

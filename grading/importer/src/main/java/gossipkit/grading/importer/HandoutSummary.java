@@ -78,6 +78,7 @@ final class HandoutSummary {
                 .filter(path -> List.of(wanted).contains(publication.roles().get(path)));
     }
 
+    /** Whether learners get the starter's copy of that file, and not the project's. */
     private boolean isReplacedByStarter(String path) {
         Optional<Path> inKeptStarter = Optional.of(folder.files().get(path))
                 .filter(any -> draft.earlier().hasNamedStarter());
@@ -134,7 +135,7 @@ final class HandoutSummary {
                         unused.stream().filter(path -> !isReplacedByStarter(path)));
     }
 
-    /** The starter may lie inside the exercise. Then its files have no role there, but learners get them. */
+    /** The starter may lie inside the teacher's project. Then its files have no role, but learners get them. */
     private boolean isStartersCopy(String path) {
         Path file = folder.files().get(path);
         boolean isOfStarter = folder.starterFiles().files().containsValue(file)

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
-/** Checks after an import that the handout builds once the reference is put into it. No build script is run. */
+/** Checks that a handout compiles with the reference in it, and has the files that its scripts name. Runs no script. */
 final class HandoutTrial {
 
     private static final Pattern BUILD_SCRIPT = Pattern.compile(
@@ -107,7 +107,7 @@ final class HandoutTrial {
                 .flatMap(path -> Stream.of(path, StarterFolder.withoutVersion(path)))
                 .distinct()
                 .filter(path -> !handout.containsKey(path) && !created.contains(FilenameUtils.getName(path)))
-                .filter(path -> !ExerciseFolder.isBuilt(path))
+                .filter(path -> !ExerciseFolder.isUsuallyBuildOutput(path))
                 .toList();
     }
 

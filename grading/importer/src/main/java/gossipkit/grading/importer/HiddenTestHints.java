@@ -35,7 +35,7 @@ final class HiddenTestHints {
     private final Set<Element> hiddenSymbols = new HashSet<>();
     private final SortedSet<String> overruled = new TreeSet<>();
 
-    /** @throws UsageError if an option names a member that no test class has */
+    /** {@code written} has the classes that learners write. Throws a {@link UsageError} for an unknown member. */
     HiddenTestHints(
             CompiledExercise exercise,
             List<ExerciseSource> written,
@@ -71,7 +71,7 @@ final class HiddenTestHints {
         }
     }
 
-    /** The classes and members that differ from the starter's copy, or without a copy, are marked as solution. */
+    /** The classes and members that differ from the starter's copy. If there is no copy: those in a marked region. */
     private Set<String> keptBackIn(ExerciseSource file) {
         if (options.published().anyMatch(file::isNamed)
                 || earlier.hasPublished(file.path(), file.file())
@@ -116,6 +116,7 @@ final class HiddenTestHints {
 
     /** True for {@code --hidden}, false for {@code --visible}, empty if neither applies. The narrowest name wins. */
     private Optional<Boolean> hiddenByOption(Element symbol, ExerciseSource file) {
+        // Whether an option for a whole class or file covers this symbol. Helpers in a test class are not covered.
         boolean goesWithFile = HiddenTests.isTest(symbol)
                 || !file.declaresTests()
                 || isOtherThanMainClass(symbol, file) && !HiddenTests.runsTests(symbol);
@@ -145,7 +146,7 @@ final class HiddenTestHints {
                 && earlier.roleOf(file).isEmpty();
     }
 
-    /** Decides where no option does. What the earlier import decided stays, and new tests go by their hints. */
+    /** Used if no option applies. The earlier import's decisions stay, and new tests go by their hints. */
     private boolean isHidden(Element symbol, ExerciseSource file, boolean hidesNewTests) {
         String name = HiddenTests.nameOf(symbol);
         boolean wasHidden =

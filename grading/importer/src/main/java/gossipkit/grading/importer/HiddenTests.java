@@ -35,7 +35,7 @@ final class HiddenTests {
     private final Map<String, Part> parts = new TreeMap<>();
     private final Set<String> hidden = new TreeSet<>();
 
-    /** @param uses the names of the parts that this part needs, including its enclosing class */
+    /** {@code uses} has the parts it needs, its enclosing class and its literals. {@code tests} has a class's tests. */
     private record Part(Element symbol, Set<String> uses, Set<String> tests) {}
 
     /**
@@ -96,7 +96,7 @@ final class HiddenTests {
         partAround(file, node).ifPresent(around -> {
             Part part = partOf(around);
             if (node.getLeaf() instanceof LiteralTree literal) {
-                // As in @MethodSource("rows").
+                // A literal may name a member of the same class, as in @MethodSource("rows"), or a private file.
                 part.uses().add(nameOf(around).replaceFirst("#.*", "#") + literal.getValue());
                 part.uses().add(String.valueOf(literal.getValue()));
             }

@@ -170,7 +170,6 @@ record ImportSummary(
 
     private String notes() {
         StringBuilder notes = new StringBuilder();
-
         if (draft.instructions().isEmpty() && !draft.earlier().hasNamedStarter()) {
             notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
         }

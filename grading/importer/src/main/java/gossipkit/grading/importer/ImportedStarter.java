@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
     private static final int HASH_DIGITS = 12;
 
-    /** Whether the starter was generated, found in the project, or named with {@code --starter}. */
+    /** Generated from the reference, found in the project (guessed), or named with {@code --starter}. */
     enum Origin {
         GENERATED("generated-"),
         GUESSED("own-"),
@@ -91,7 +91,7 @@ record ImportedStarter(SortedMap<String, byte[]> files, Origin origin) {
         }
     }
 
-    /** Cuts the marked parts out of each file. If that fails or does not compile, uses a {@link SourceSkeleton}. */
+    /** Each file's {@link MarkedStarter}, or its {@link SourceSkeleton} if there is none that compiles. */
     private static Map<ExerciseSource, String> generate(
             List<ExerciseSource> sources, SourceRoles roles, List<ImportedTask> tasks) throws IOException {
         Map<ExerciseSource, String> texts = new LinkedHashMap<>();

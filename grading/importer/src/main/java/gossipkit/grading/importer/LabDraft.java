@@ -64,7 +64,7 @@ final class LabDraft {
         writeCard(folder);
     }
 
-    /** Writes lab.yaml without weights, since the checks are known only after the lab is compiled. */
+    /** Writes lab.yaml with 1 point per task and no weights: checks are known only after the lab is compiled. */
     void writeCard(Path folder) throws IOException {
         LabYamlEditor card = LabYamlEditor.of(yaml.card().text());
         card.in("exercise").remove("items");
@@ -117,7 +117,6 @@ final class LabDraft {
         return starter().files().keySet().stream().anyMatch(path -> ("/" + path).endsWith("/" + file.getFileName()));
     }
 
-    /** Where the starter comes from, for the summary. */
     String starterOrigin() {
         if (keptStarter.isPresent()) {
             return "kept as it was, since you wrote or edited it. To replace it, remove its folder and update again";

@@ -76,7 +76,7 @@ public final class LabImport {
         return run(folder.orElse(target.resolve("project")), options);
     }
 
-    /** Says what the handout (contents by path) lacks of the exercise in the folder, or else of the lab's own copy. */
+    /** Runs a {@link HandoutTrial}. The exercise is read from the folder, or else from the lab's own copy. */
     public String tryHandout(SortedMap<String, byte[]> handout, Optional<Path> folder) throws IOException {
         progress.accept("trying the handout");
         return new HandoutTrial(target, folder.orElse(target.resolve("project")), handout, release).text();
@@ -84,26 +84,26 @@ public final class LabImport {
 
     private String run(Path folder, ImportOptions options) {
         TemporaryFolder work = TemporaryFolder.create("import");
-        Path trial = work.path().resolve(lab);
+        Path staging = work.path().resolve(lab);
         try (work) {
             progress.accept("compiling");
             EarlierLab earlier = new EarlierLab(course, lab, release);
             CompiledExercise exercise =
                     new CompiledExercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
             LabDraft draft = new LabDraft(lab, exercise, options, earlier);
-            draft.writeTo(trial);
-            ImportSummary summary = completeDraft(draft, trial, options, earlier);
+            draft.writeTo(staging);
+            ImportSummary summary = completeDraft(draft, staging, options, earlier);
             String text = earlier.exists()
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
-                            + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
+                            + new LabChanges(earlier, draft, summary.checks()).text(staging, backup())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
             String lists = new HandoutSummary(draft).text();
-            install(trial);
+            install(staging);
             return text + lists + summary.starterWarning();
         } catch (UsageError refused) {
             String message = refused.getMessage()
-                    .replace(trial.resolve("project").toString(), folder.toString())
-                    .replace(trial.toString(), target.toString());
+                    .replace(staging.resolve("project").toString(), folder.toString())
+                    .replace(staging.toString(), target.toString());
             throw new UsageError(
                     message + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
                     refused);
@@ -238,7 +238,7 @@ public final class LabImport {
         return course.labs().resolve("." + lab + "-before-update");
     }
 
-    /** Writes the lab whole or not at all. */
+    /** Copies the finished lab into the course, whole or not at all. An existing lab becomes the backup. */
     private void install(Path tried) throws IOException {
         Path labs = Files.createDirectories(course.labs());
         try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(labs, "." + lab))) {
@@ -246,7 +246,7 @@ public final class LabImport {
             CodeSources.write(CodeSources.contents(tried, path -> true), whole);
             boolean replaces = Files.exists(target);
             if (replaces) {
-                new TemporaryFolder(backup()).close();
+                new TemporaryFolder(backup()).close(); // Deletes an older backup.
                 Files.move(target, backup());
             }
             try {

@@ -45,7 +45,7 @@ public final class LabTrial {
     private static final int PROBLEMS_SHOWN = 10;
     private static final int MESSAGE_CHARS_MAX = 600;
 
-    /** As many seeds as {@code verify} uses for a mutant. */
+    /** The number of seeds for code that may use randomness: as many as {@code verify} uses for a mutant. */
     private static final int SEEDS = 4;
 
     private final Lab lab;
@@ -54,19 +54,17 @@ public final class LabTrial {
     private final SortedMap<String, String> leftOut = new TreeMap<>();
     private final List<String> passedByStarter = new ArrayList<>();
     private final SortedSet<String> missingInStarter = new TreeSet<>();
-
     private final SortedMap<String, Integer> rows = new TreeMap<>();
 
     /** The checks that count, each with the steps and calls that the reference needs for it. */
     private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
 
     /**
-     * What the trial has found.
-     *
      * @param checks the ids of the tests that count
      * @param rows how many cases each test has
      * @param leftOut for each test that does not count, the reason, by the test's id
      * @param missingInStarter the declarations that learners must add or change
+     * @param limitFactor multiplies the usual limits on steps and calls, so that the reference has headroom
      */
     public record Result(
             List<String> checks,
@@ -107,7 +105,7 @@ public final class LabTrial {
         }
     }
 
-    /** @throws UsageError if the reference fails one of the checks */
+    /** {@code countedBefore}: the ids of the checks before an update. Throws a UsageError if the reference fails. */
     static Result run(
             Lab lab,
             List<CheckInfo> checks,

@@ -38,16 +38,13 @@ public final class MutantSearch {
     private final Map<String, Integer> idCounters = new HashMap<>();
     private final Map<CheckInfo, Integer> kills = new HashMap<>();
     private int onlyHidden;
-
     private int survived;
     private int stopped;
 
     /**
-     * The outcome of the search.
-     *
      * @param diffs the diff of each mutant that the tests kill, by the mutant's id
      * @param onlyHidden how many of them no visible test kills
-     * @param stopped how many took far more steps than the reference
+     * @param stopped how many other mutants took far more steps than the reference, or ran forbidden code
      * @param withoutSource how many of PIT's mutations cannot be expressed as an edit of the source
      */
     public record Result(

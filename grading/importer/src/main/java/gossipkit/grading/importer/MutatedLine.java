@@ -133,6 +133,7 @@ public final class MutatedLine {
                     .edit()
                     .apply(node);
         }
+        // This mutator replaces a condition by a constant: ORDER for <, <=, > and >=, and EQUAL for all others.
         boolean fits = switch (node.getLeaf().getKind()) {
             case LESS_THAN, LESS_THAN_EQUAL, GREATER_THAN, GREATER_THAN_EQUAL -> mutator.contains("ORDER");
             case EQUAL_TO, NOT_EQUAL_TO -> mutator.contains("EQUAL");

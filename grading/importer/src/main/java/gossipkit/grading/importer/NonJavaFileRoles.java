@@ -82,6 +82,7 @@ final class NonJavaFileRoles {
             handOut(BUILD_FILE.asMatchPredicate());
             handOut(instructions::contains).forEach(this::handOutIllustrations);
         }
+        // From here on, each line may override the roles that were set before it.
         files.keySet().forEach(path -> earlier.roleOf(path).ifPresent(role -> roles.put(path, role)));
         files.keySet().forEach(this::compareWithStarter);
         assign(options.given(), FileRole.GIVEN);
@@ -171,7 +172,6 @@ final class NonJavaFileRoles {
     /** Guesses the working directory: the folder above the sources from which most string literals name a file. */
     private String findWorkingDirectory() {
         List<ExerciseSource> sources = java.exercise().used();
-
         return sources.stream()
                 .flatMap(one -> Stream.iterate(
                         one.sourceRoot(), path -> !path.isEmpty(), path -> path.replaceFirst("[^/]*/$", "")))
@@ -211,6 +211,7 @@ final class NonJavaFileRoles {
         return one == FileRole.PRIVATE ? other : one;
     }
 
+    /** Stricter than {@link #leadsInto}: the path must start in a resource folder or the working directory. */
     private boolean leadsTo(String text, String path) {
         String start = pathPrefixOf(text);
         return path.contains("resources/" + start)

@@ -59,6 +59,7 @@ final class PointShares {
         });
     }
 
+    /** The sum of the task's annotated points. Without annotations, each task that has a check is worth 1. */
     private double worth(ImportedTask task) {
         double sum = task.among(checks).stream()
                 .mapToDouble(check -> weightOf(check).doubleValue())

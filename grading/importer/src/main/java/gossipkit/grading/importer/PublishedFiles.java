@@ -22,7 +22,8 @@ import java.util.function.Predicate;
  * that is the same in starter and solution is stored once, in the project, so that one edit reaches both learners and
  * grader.
  *
- * @param roles the role of each file that has one, by the file's path
+ * @param java the roles of the Java files, with what is cut from them
+ * @param roles the role of each file that has one, Java or not, by the file's path
  */
 record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, ImportOptions options) {
 
@@ -136,9 +137,9 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
         } else if (!isHandedOutUncut(path)) {
             return file.equals(copy) && (roles.get(path) == FileRole.PRIVATE || roles.get(path) == FileRole.TESTS);
         }
-        boolean isSideBySide = StarterFolder.isInVersion(java.mainClass().path());
+        boolean hasVersionFolders = StarterFolder.isInVersion(java.mainClass().path());
         return isSameInStarter(path)
-                && (target.equals(path) || isSideBySide && target.equals(StarterFolder.withoutVersion(path)));
+                && (target.equals(path) || hasVersionFolders && target.equals(StarterFolder.withoutVersion(path)));
     }
 
     private List<String> hiddenByOption(ExerciseSource test) {
@@ -150,7 +151,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
                         .toList();
     }
 
-    /** Returns the starter's copy of a test, without the listed members that are the same as in the solution. */
+    /** Returns the starter's copy of a test. Each of {@code members} is cut, unless it differs from the solution's. */
     static byte[] withoutShared(List<String> members, ExerciseSource test, ExerciseSource copy) throws IOException {
         SourceMembers ofCopy = new SourceMembers(copy.text());
         List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);

@@ -78,7 +78,7 @@ final class SourceMutations {
         this.source = source;
     }
 
-    /** For each mutation of PIT's default mutators, the edits that may stand for it. */
+    /** For each mutation of PIT's default mutators, the edits that may stand for it: none, one or several. */
     static List<List<Mutation>> of(SubjectSources sources, CompiledSubject compiled) {
         GregorMutater pit = new GregorMutater(
                 name -> Optional.ofNullable(compiled.classes().get(name.replace('/', '.'))),
@@ -98,11 +98,11 @@ final class SourceMutations {
                     String file = compiled.fileOf(details.getClassName().asJavaName());
                     List<Mutation> edits = files.get(file).asEdits(file, details);
                     // PIT also replaces "return true" with itself.
-                    List<Mutation> real = edits.stream()
+                    List<Mutation> changing = edits.stream()
                             .filter(one -> !one.text().equals(sources.files().get(one.file())))
                             .toList();
-                    if (edits.isEmpty() || !real.isEmpty()) {
-                        all.add(real);
+                    if (edits.isEmpty() || !changing.isEmpty()) {
+                        all.add(changing);
                     }
                 });
         return all;
@@ -249,12 +249,12 @@ final class SourceMutations {
         if (!(result instanceof ExpressionTree) || !value.find()) {
             return Optional.empty();
         }
-        String named = value.group(1);
-        String text = named.contains(".empty")
-                ? (named.startsWith("Stream") ? "java.util.stream." : "java.util.") + named + "()"
-                : named.toLowerCase(Locale.ROOT);
-        String boxed = description.split(" ")[1];
+        String pitValue = value.group(1);
+        String text = pitValue.contains(".empty")
+                ? (pitValue.startsWith("Stream") ? "java.util.stream." : "java.util.") + pitValue + "()"
+                : pitValue.toLowerCase(Locale.ROOT);
+        String returnType = description.split(" ")[1]; // as in "replaced Long return value with ..."
         return Optional.of(source.replacing(
-                result, Map.of("Double", "0.0", "Float", "0f", "Long", "0L").getOrDefault(boxed, text)));
+                result, Map.of("Double", "0.0", "Float", "0f", "Long", "0L").getOrDefault(returnType, text)));
     }
 }

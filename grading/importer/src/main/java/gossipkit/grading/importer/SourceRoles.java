@@ -21,6 +21,7 @@ import javax.lang.model.element.Modifier;
 /**
  * Assigns a {@link FileRole} to each Java file of an imported project. It decides whether learners write it, get it or
  * never see it. Options take precedence over the earlier import, and that over guesses from the code.
+ * The starter is <i>named</i> if {@code --starter} gives its folder. Otherwise the import has guessed it.
  */
 final class SourceRoles {
     private static final Pattern SOLUTION_WORD = Pattern.compile(
@@ -30,7 +31,7 @@ final class SourceRoles {
     private final ExerciseFolder folder;
     private final EarlierLab earlier;
     private final ImportOptions options;
-    private final List<ExerciseSource> named;
+    private final List<ExerciseSource> named; // by --class
     private final Map<ExerciseSource, FileRole> roles = new HashMap<>();
     private final List<ExerciseSource> written;
     private final HiddenTestHints hints;
@@ -107,9 +108,9 @@ final class SourceRoles {
 
     /** Learners write a class that the starter lacks, even without logic, unless a complete starter needs it. */
     private void leaveToLearnersWhatTheStarterLacks() {
-        boolean isWhole = written.stream().allMatch(this::isSurelyInStarter);
+        boolean isStarterComplete = written.stream().allMatch(this::isSurelyInStarter);
         List<ExerciseSource> neededByStarter = folder.reachedFrom(with(FileRole.GIVEN).stream()
-                .filter(one -> isWhole && folder.starter().stream().anyMatch(copy -> copy.uses(one)))
+                .filter(one -> isStarterComplete && folder.starter().stream().anyMatch(copy -> copy.uses(one)))
                 .toList());
         for (ExerciseSource source : with(FileRole.GIVEN)) {
             if (!isSurelyInStarter(source)
@@ -258,16 +259,16 @@ final class SourceRoles {
     }
 
     private void addWhatItNeeds(ExerciseSource source) {
-        boolean isWhole = roles.get(source) != FileRole.LEARNER || exercise.isTestsOnly();
-        Set<String> words = isWhole
+        boolean isHandedOut = roles.get(source) != FileRole.LEARNER || exercise.isTestsOnly();
+        Set<String> words = isHandedOut
                 ? source.words()
                 : folder.inStarter(source)
                         .map(ExerciseSource::words)
                         .orElseGet(() -> skeleton(source).names());
         words.forEach(word -> needed.add(word.replace("\"", "")));
         folder.usedBy(source).stream()
-                .filter(other -> isWhole || !Collections.disjoint(words, other.types()))
-                .forEach(other -> roles.putIfAbsent(other, defaultRole(other, isWhole)));
+                .filter(other -> isHandedOut || !Collections.disjoint(words, other.types()))
+                .forEach(other -> roles.putIfAbsent(other, defaultRole(other, isHandedOut)));
     }
 
     private FileRole defaultRole(ExerciseSource source, boolean isUsedByWhatLearnersGet) {

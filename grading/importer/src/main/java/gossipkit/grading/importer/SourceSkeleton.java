@@ -38,7 +38,7 @@ final class SourceSkeleton {
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
 
-    /** @param needed the names that other classes use */
+    /** {@code needed} has the names that other classes use, and {@code marked} the parts marked as the solution. */
     SourceSkeleton(JavaText source, Set<String> needed, List<SolutionMarkers.Region> marked) {
         this.marked = marked;
         this.source = source;
@@ -105,9 +105,9 @@ final class SourceSkeleton {
                     .collect(Collectors.joining(",\n", "", ";")));
         }
         for (Tree member : type.getMembers()) {
-            if (member instanceof MethodTree method && source.isWritten(method) && keeps(method, type)) {
+            if (member instanceof MethodTree method && source.isWritten(method) && keepsMethod(method, type)) {
                 members.add(javadoc(method) + method(method, type));
-            } else if (member instanceof VariableTree field && keeps(source.symbolOf(field))) {
+            } else if (member instanceof VariableTree field && keepsField(source.symbolOf(field))) {
                 members.add(javadoc(field) + field(field, type));
             } else if (member instanceof ClassTree nested
                     && needed.contains(nested.getSimpleName().toString())) {
@@ -141,13 +141,13 @@ final class SourceSkeleton {
         return code.strip().replaceAll("(?m)^\\s+", "").replaceAll("([,(])\\s*\n", "$1\n        ");
     }
 
-    private boolean keeps(Element field) {
+    private boolean keepsField(Element field) {
         return field.getKind() == ElementKind.FIELD
                 && !field.getModifiers().contains(Modifier.PRIVATE)
                 && needed.contains(field.getSimpleName().toString());
     }
 
-    private boolean keeps(MethodTree method, ClassTree owner) {
+    private boolean keepsMethod(MethodTree method, ClassTree owner) {
         if (method.getReturnType() == null) {
             return owner.getKind() != Tree.Kind.ENUM
                     && (!isPrivate(method) || constructors(owner).allMatch(SourceSkeleton::isPrivate));

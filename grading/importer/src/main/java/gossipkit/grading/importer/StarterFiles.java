@@ -60,7 +60,7 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
                 .isPresent();
     }
 
-    /** Whether that file is in the starter, and the solution has another version of it. */
+    /** Whether the file at that project path lies in the starter, and the solution has another version of it. */
     boolean replacesAnother(String path) {
         Path file = exercise.files().get(path);
         return files.containsValue(file)
@@ -114,11 +114,11 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
             }
         }
         for (String text : strings) {
-            List<String> meant = data.stream()
+            List<String> namedFiles = data.stream()
                     .filter(path -> NonJavaFileRoles.names(text, path))
                     .toList();
-            if (!meant.isEmpty()
-                    && meant.stream()
+            if (!namedFiles.isEmpty()
+                    && namedFiles.stream()
                             .allMatch(path ->
                                     options.hidden().stream().anyMatch(name -> ExerciseFolder.liesIn(path, name)))) {
                 found.add(text);

@@ -13,6 +13,8 @@ import java.util.Optional;
 
 /** Runs an imported lab's checks on its reference, starter and mutants, one after another in one sandboxed process. */
 record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
+    private static final int NO_SHRINKING = 0;
+
     LinkedSubject link(CompiledSubject compiled) {
         return new LinkedSubject(compiled, Optional.of(sandbox));
     }
@@ -22,7 +24,7 @@ record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
         return TestClassRun.isShared(check)
                 && subject.notCompiled(check).isEmpty()
                 && new TestClassRun(check, subject, sandbox, seed, limits)
-                                .alone(0)
+                                .alone(NO_SHRINKING)
                                 .ending()
                                 .kind()
                         == Kind.PASSED;
@@ -31,7 +33,7 @@ record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     /** Runs one check, without shrinking. A run that is cut off, or whose process dies, is reported as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
-            CheckAnswer answer = new TestClassRun(check, subject, sandbox, seed, limits).answer(0);
+            CheckAnswer answer = new TestClassRun(check, subject, sandbox, seed, limits).answer(NO_SHRINKING);
             boolean lost = answer.ending().kind().isCutOff() && answer.ending().kind() != Kind.ENDLESS;
             return lost ? CheckAnswer.of(Kind.ENDLESS, answer.ending().message()) : answer;
         } catch (HostGone gone) {

@@ -47,7 +47,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
     /**
      * Finds the course that the command line or the environment names; empty if no restart is needed.
      *
-     * @param variable the value of {@link #VARIABLE}, or null
+     * @param variable the value of the environment variable {@link #VARIABLE}, or null
      * @throws UsageError if the option has no value, or is there twice
      */
     static Optional<CourseLaunch> of(List<String> line, String variable) {

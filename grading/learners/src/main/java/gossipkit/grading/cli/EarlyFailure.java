@@ -41,7 +41,7 @@ final class EarlyFailure implements Progress {
         this.hintSteps = hintSteps;
     }
 
-    /** Loads a subject for its grade, and tries the likely failures as soon as their classes are compiled. */
+    /** Loads a subject for its grade, and tries the runs most likely to fail as soon as the code is compiled. */
     LoadedSubject load(SubjectLoader loader, SubjectSources sources) throws Ungradable {
         LoadedSubject loaded = loader.loadLast(sources, this::tryLikelyFailures);
         loaded.origin().ifPresent(this::tryLikelyFailures);
@@ -81,7 +81,7 @@ final class EarlyFailure implements Progress {
                 .flush();
     }
 
-    /** Tells the user if the failure shown early passes in the grade. A stored run can find a bug that others miss. */
+    /** Tells the user if the check shown early passes in the grade, as when only an earlier grade's run fails it. */
     void noteIfPassedIn(GradeReport report) {
         line.close();
         report.allChecks()

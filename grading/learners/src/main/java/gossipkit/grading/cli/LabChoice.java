@@ -18,9 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the lab and the code for a command that names no subject, or whose subject has code of several labs.
- *
- * @param err is told which lab was chosen, if several fit
+ * Chooses the lab and the code for a command that names no subject, or whose subject has code of several labs. If
+ * several labs fit, {@code err} is told the choice. Only a path can hold several; other subjects are "of the kit".
  */
 record LabChoice(Equipment equipment, PrintWriter err) {
 
@@ -48,7 +47,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         }
     }
 
-    /** The learner's code of the default lab. */
+    /** The learner's code of the default lab, which is called the flagship. */
     Subject defaultSubject() {
         return learnersCode(Labs.flagship());
     }
@@ -96,6 +95,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         return equipment.subjects().inLab(subject, lab);
     }
 
+    /** The learner's code in a lab that has this task. The next two methods do so for a check and a token. */
     Subject forItem(String itemId) {
         return choose(withItem(itemId), "task " + itemId);
     }

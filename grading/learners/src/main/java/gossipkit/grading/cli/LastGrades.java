@@ -35,8 +35,8 @@ public record LastGrades(Path file) {
      * One stored grade of a subject.
      *
      * @param subject an argument that names the subject from any folder
-     * @param items the ids of the tasks that were graded, or of the checks that failed as tests
-     * @param mistakes the failing runs of written code, in the order of the report
+     * @param items the ids of the graded tasks; from {@link LastGrades#rememberTests}, those of the failed checks
+     * @param mistakes the failing runs that did not stop at a TODO, in the order of the report
      * @param unwritten the runs that stopped at a TODO
      */
     record Grade(String subject, Lab lab, List<String> items, List<Token> mistakes, List<Token> unwritten) {
@@ -77,7 +77,7 @@ public record LastGrades(Path file) {
         return newestFailure(gradesOf(subject), checkId);
     }
 
-    /** The runs in which written code failed when their tasks were last graded, those of the newest grade first. */
+    /** The {@link Grade#mistakes} from the last grade of each task, those of the newest grade first. */
     List<Token> mistakes(Subject subject) {
         List<Grade> grades = gradesOf(subject);
         return grades.stream()
@@ -112,7 +112,7 @@ public record LastGrades(Path file) {
         return report.withEachCheck(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check);
     }
 
-    /** Stores the runs of checks that have failed as tests. What is stored of other checks stays. */
+    /** Stores the runs of checks that failed as JUnit tests, outside a grade. What is stored of other checks stays. */
     public void rememberTests(Subject subject, List<CheckReport> failed) {
         store(new Grade(
                 argumentFor(subject),

@@ -18,7 +18,6 @@ final class LauncherScript {
 
     private LauncherScript() {}
 
-    /** Adds the script's offset to an exit code other than 0. */
     static int encode(int status) {
         return status == ExitStatus.OK.code() ? status : status + STATUS_OFFSET;
     }

@@ -27,8 +27,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A local run of a learner's tests on the learner's own code, under the instructor's rules. It shows which tests would
- * not be graded. Mutants take part only in a lab where learners write only tests.
+ * A local run of a learner's tests on the learner's own code, as the instructor's kit would run them. It shows which
+ * tests would not be graded. Mutants take part only in a lab where learners write only tests.
  */
 record LocalTestRun(Lab lab, TestResults results) {
 

@@ -12,12 +12,12 @@ import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.tests.TracedRun;
 import java.util.List;
 
-/** Builds the page of {@code kit replay --html}: an animation for a cluster run, or else a list of the steps. */
+/** Builds the page of {@code kit replay --html}: an animation if several members run, or else a list of events. */
 final class ReplayHtml {
 
     private ReplayHtml() {}
 
-    /** @param subject the subject as the user has typed it */
+    /** {@code subject} is as the user typed it. {@code oldToken}: a token of an earlier release named the run. */
     static String of(String subject, CheckResult result, boolean seedIsHidden, int hintSteps, boolean oldToken) {
         CheckReport full = CheckReport.of(result);
         ReplayPage page = ReplayPage.of(subject, result, seedIsHidden ? full.withoutSeed() : full, hintSteps, oldToken);

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param tokens the runs to repeat; empty if only a check is known
  * @param check the check to run anew, if there are no tokens
- * @param remembered whether the tokens come from the last grade, so that the name of a check repeats its run
+ * @param remembered whether the tokens come from the subject's last grade, so that a check's name repeats its run
  * @param seed the seed for the check, if the check replaces a token of an earlier release
  */
 record ReplayTarget(

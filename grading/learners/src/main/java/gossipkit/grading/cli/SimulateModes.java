@@ -37,7 +37,10 @@ import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
-/** Runs and prints the modes of {@code kit simulate}: one scenario, a comparison, or the claims about gossip. */
+/**
+ * Runs and prints the modes of {@code kit simulate}: one scenario, a comparison, or the claims, which are statements
+ * about gossip that runs can measure. A {@code stacked} lab is a second lab whose members run in the same processes.
+ */
 final class SimulateModes {
 
     private static final int SCHEMA = 1;
@@ -56,7 +59,7 @@ final class SimulateModes {
         this.seeds = seeds;
     }
 
-    /** The members of the {@code stacked} lab run in the same processes, and {@code html} gets an animation. */
+    /** Runs one scenario. The file {@code html} gets an animation of the run. */
     ExitStatus runOnce(Scenario scenario, Optional<Lab> stacked, Optional<Path> html, boolean csv) throws Ungradable {
         ClusterRun run =
                 subject.with(subject.starter(Labs.flagship()), stacked, members -> run(members, scenario, html));
@@ -82,7 +85,6 @@ final class SimulateModes {
         return run;
     }
 
-    /** @param stacked another lab whose members run in the same processes */
     ExitStatus compare(Comparison comparison, Optional<Lab> stacked) throws Ungradable {
         int count = seeds.orElse(COMPARED_SEEDS);
         List<ComparedRow> rows = measureWithProgress(
@@ -105,22 +107,18 @@ final class SimulateModes {
         return ExitStatus.OK;
     }
 
-    /**
-     * Measures the claims about the lab of the subject, or all if none was chosen.
-     *
-     * @param write whether to write the results to their documentation page too
-     */
-    ExitStatus claims(Lab chosen, boolean write) throws Ungradable {
+    /** Measures the claims about the chosen lab, or all if the user named no subject. */
+    ExitStatus claims(Lab chosen, boolean updateDocsPage) throws Ungradable {
         List<Lab> all = Claims.labs();
         List<Lab> labs = subject.chosen().isPresent() ? List.of(chosen) : all;
         if (labs.isEmpty() || !all.containsAll(labs)) {
             throw new UsageError("--claims: there are none about the lab " + chosen + ", only about "
                     + Claims.all().stream().map(Claim::lab).distinct().collect(Collectors.joining(", ")));
         }
-        if (write && labs.size() < 2) {
+        if (updateDocsPage && labs.size() < 2) {
             throw new UsageError("--write: the page tells the claims about all labs, so name no SUBJECT");
         }
-        if (write) {
+        if (updateDocsPage) {
             subject.equipment().kit().requireCheckout("simulate --write");
         }
         int count = seeds.orElse(Claims.USUAL_SEEDS);
@@ -130,7 +128,7 @@ final class SimulateModes {
                 (members, done) -> Claims.measure(members, count, done),
                 count);
         terminal.print(json ? JsonText.of(newDocument().putPOJO("claims", results)) : ClaimsText.of(results));
-        if (write) {
+        if (updateDocsPage) {
             Path page = subject.equipment().kit().numbers();
             OutputFolder.writeFile(page, NumbersPage.of(results));
             (json ? terminal.err() : terminal.out()).println("\nwritten: " + page);

@@ -47,7 +47,7 @@ public record StarterChanges(KitFolder kit) {
         return text.toString();
     }
 
-    /** Only a handout has checksums. Elsewhere, a lab is begun when no stub of its first task is left. */
+    /** In a handout, compares checksums. Elsewhere, a lab is begun when nothing throws the TODO of task 1 any more. */
     public boolean isBegun(Lab lab) {
         if (lab.isTestsOnly()) {
             // Callers grade the code of each begun lab, and this one has none.

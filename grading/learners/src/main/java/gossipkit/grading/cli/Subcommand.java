@@ -16,14 +16,14 @@ public abstract class Subcommand implements Callable<Integer> {
     protected Terminal terminal;
 
     @Spec
-    private void setSpec(CommandSpec own) {
-        spec = own;
-        terminal = new Terminal(own);
+    private void setSpec(CommandSpec commandSpec) {
+        spec = commandSpec;
+        terminal = new Terminal(commandSpec);
     }
 
     /** Injects the command's dependencies, before it is called. */
-    final Subcommand using(Equipment ofKit) {
-        equipment = ofKit;
+    final Subcommand using(Equipment kitEquipment) {
+        equipment = kitEquipment;
         return this;
     }
 

@@ -46,15 +46,15 @@ final class SurvivorsCommand extends Subcommand {
     protected ExitStatus execute() {
         List<Lab> asked = named == null ? Labs.all() : List.of(Labs.of(named));
         List<Lab> testsOnly = asked.stream().filter(Lab::isTestsOnly).toList();
-        boolean lacksPit = asked.stream()
+        boolean noLabUsesPit = asked.stream()
                 .allMatch(
                         lab -> lab.isTestsOnly() || equipment.kit().project(lab).isPresent());
-        if (lacksPit && testsOnly.size() == 1) {
+        if (noLabUsesPit && testsOnly.size() == 1) {
             return showForTestsOnlyLab(testsOnly.get(0));
-        } else if (lacksPit && !testsOnly.isEmpty()) {
+        } else if (noLabUsesPit && !testsOnly.isEmpty()) {
             throw new UsageError(
                     "name one of the labs " + testsOnly + ", as in " + KitCommand.of("survivors", testsOnly.get(0)));
-        } else if (lacksPit) {
+        } else if (noLabUsesPit) {
             throw new UsageError(
                     "this command does not work in your instructor's own project. To check your tests, run "
                             + KitCommand.of("grade-tests", asked.get(0)));

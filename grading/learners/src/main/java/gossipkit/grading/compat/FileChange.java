@@ -42,7 +42,7 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
                 .filter(change -> change.moves() || !after.equals(before));
     }
 
-    /** All that changes is ASCII, so Latin-1 keeps the bytes of every encoding but UTF-16. */
+    /** UTF-16 if there is its byte order mark. Else Latin-1, which keeps all bytes: only ASCII text changes. */
     private static Charset charsetOf(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
         if (start.equals("\u00ff\u00fe")) {

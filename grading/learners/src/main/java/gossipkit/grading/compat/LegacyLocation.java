@@ -33,11 +33,7 @@ public enum LegacyLocation {
     private final Pattern paths;
     private final String newFolder;
 
-    /**
-     * @param folder below the root of a kit
-     * @param files matches the paths below that folder which have moved
-     * @param newFolder relative to the old one
-     */
+    /** {@code folder} is below a kit's root. The regex of moved {@code files}, and {@code newFolder}, start there. */
     LegacyLocation(String folder, String files, String newFolder) {
         this.folder = folder;
         this.paths = Pattern.compile("(.*/" + folder + ")/(" + files + ")");
@@ -54,6 +50,7 @@ public enum LegacyLocation {
     private Optional<Path> moved(Path file) {
         Path absolute = file.toAbsolutePath().normalize();
         Matcher parts = paths.matcher(absolute.toString().replace('\\', '/'));
+        // A folder of variants that is named after a lab is already in the new layout.
         if (!parts.matches() || this == VARIANTS && Labs.has(parts.group(2).split("/")[0])) {
             return Optional.empty();
         }

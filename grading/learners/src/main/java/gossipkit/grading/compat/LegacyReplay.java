@@ -17,10 +17,7 @@ import java.util.Optional;
  */
 public record LegacyReplay(String run, Optional<Long> seed, String notice) {
 
-    /**
-     * @return empty if it needs no translation
-     * @throws UsageError if its check was withdrawn without a successor
-     */
+    /** Empty if the run needs no translation. Throws a {@link UsageError} if its check is gone, with no successor. */
     public static Optional<LegacyReplay> of(String run, CheckCatalogue checks) {
         return of(run, checks, WithdrawnCheck.all());
     }

@@ -31,7 +31,7 @@ public final class LegacySourceRewriter {
         this.text = text;
     }
 
-    /** That text with the new names of types and packages. It may be a single name, or a diff. */
+    /** Only replaces the names of types and packages, so the text may also be a single name or a diff. */
     public static String renamed(String text) {
         String renamed = text;
         for (List<String> names : NAMES) {
@@ -114,7 +114,7 @@ public final class LegacySourceRewriter {
         }
     }
 
-    /** The harness passes its own kind of step to the functions of a check. */
+    /** The old type {@code Step} becomes the harness's {@code SwimStep} in a check, else {@code SwimInvariant.Step}. */
     private void replaceStepOfHarness() {
         if (!has("gossipkit\\.tests\\.")) {
             text = text.replace("import gossipkit.sim.Step;", "import gossipkit.sim.SwimInvariant.Step;");

@@ -30,10 +30,10 @@ public enum LegacyStrategy {
     INFECT_AND_DIE(Map.of("cool-after", 1, "pull-every", LegacyStrategy.NEVER)),
     SWIM(Map.of());
 
-    /** The option and the scenario key. It chooses the lab, so it has no effect on a scenario of that lab. */
+    /** The option and the scenario key. It only chooses the lab, so its reader returns the scenario unchanged. */
     public static final Key KEY = Key.of("strategy", "NAME", "How news spreads.", (run, text) -> run);
 
-    private static final int NEVER = 1_000_000;
+    private static final int NEVER = 1_000_000; // as pull-every: so rare that no run gets there
     private static final int VALUE_CHARS_MAX = 60;
     private static final String RUMOUR = "rumour";
     private static final Set<String> SWIM_ONLY = Set.of(

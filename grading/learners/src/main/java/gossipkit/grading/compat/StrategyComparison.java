@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 /** The deprecated {@code simulate --compare} without a value: runs every {@link LegacyStrategy} at three loss rates. */
 public final class StrategyComparison {
 
-    /** Tells the user which options replace this form of the command. */
     public static final String NOTICE = "--compare without a value is deprecated: use --compare KEY=VALUE,..., as in "
             + KitCommand.of("simulate", "rumour", "--compare", "pull-every=1,3,1000000");
 
@@ -37,7 +36,7 @@ public final class StrategyComparison {
     private final Scenario swim;
     private final int seeds;
 
-    /** @param userSettings the settings for all runs; faults play no part */
+    /** @param userSettings the settings for all runs; the repeatable ones, such as faults, are dropped */
     public StrategyComparison(List<Said> userSettings, int seeds) {
         this.userSettings =
                 userSettings.stream().filter(one -> !one.key().isRepeatable()).toList();
@@ -76,6 +75,7 @@ public final class StrategyComparison {
                 all.add(figures);
                 coverage.add(new Coverage(loss, figures.completeRuns(), figures.percentInformed()));
                 if (loss == 0) {
+                    // The row shares the list coverage, which the later loss rates still add to.
                     rows.add(row(strategy, figures, runs, coverage));
                 }
             }
@@ -113,7 +113,7 @@ public final class StrategyComparison {
         return new Row(strategy.label(), figures, copies, redundancy, coverage);
     }
 
-    /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
+    /** The messages that carried the rumour. Infinity means no figure: SWIM spreads no single rumour. */
     private static double copies(LegacyStrategy strategy, ClusterRun run) {
         return strategy == LegacyStrategy.SWIM
                 ? Double.POSITIVE_INFINITY

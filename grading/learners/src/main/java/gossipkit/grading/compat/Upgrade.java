@@ -123,7 +123,7 @@ public final class Upgrade {
         }
     }
 
-    /** The reference has changed too, so a diff may need new context. */
+    /** In each kit whose mutant diffs were upgraded: the reference has changed too, so a diff may need new context. */
     private void refitMutants() {
         Path diffs = Path.of("mutants/src/main/resources/gossipkit/mutants", Labs.FLAGSHIP);
         changes.stream()
@@ -133,10 +133,10 @@ public final class Upgrade {
                 .map(folder -> new KitFolder(
                         folder.resolve("../".repeat(diffs.getNameCount())).normalize()))
                 .filter(owner -> !owner.isLearners())
-                .forEach(this::refitMutants);
+                .forEach(this::refitMutantsOfKit);
     }
 
-    private void refitMutants(KitFolder owner) {
+    private void refitMutantsOfKit(KitFolder owner) {
         MutantModule.Refreshed result = new KnownMutants(owner).module().refresh(owner, Labs.flagship());
         result.rewritten().forEach(id -> out.println("mutant " + id + ": fitted to the current reference"));
         result.stuck()

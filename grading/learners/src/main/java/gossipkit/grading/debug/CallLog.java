@@ -54,8 +54,8 @@ final class CallLog {
     }
 
     /**
-     * The last call if it did not return. Otherwise the last one that was no query: a run ends at the first broken
-     * rule, and queries only reveal what an earlier call did.
+     * The last call if it did not return. Otherwise the last call that was no query, preferably to {@code member}: a
+     * run ends at the first broken rule, and queries only reveal what an earlier call did.
      *
      * @param member the object that the failure is about, if it names one
      */
@@ -66,9 +66,9 @@ final class CallLog {
     }
 
     /** The call with the given number in the sequence diagram, which skips constructors and most queries. */
-    Optional<Call> inDiagram(List<RecordedCall> shown, int number) {
+    Optional<Call> inDiagram(List<RecordedCall> shown, int diagramNumber) {
         return shown.stream()
-                .filter(call -> call.number() == number)
+                .filter(call -> call.number() == diagramNumber)
                 .findFirst()
                 .map(call -> calls.get(call.ordinal() - 1));
     }

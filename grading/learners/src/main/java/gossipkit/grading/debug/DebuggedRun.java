@@ -49,7 +49,7 @@ public final class DebuggedRun {
     /** Returns the line at which a debugger has stopped, or would have. */
     Optional<StackTraceElement> stopIn(Token token, int number) throws Ungradable {
         if (compiled.lab().isImported()) {
-            return stopInTest(token, number);
+            return stopInImportedTest(token, number);
         }
         CallLog log = new CallLog(call -> {});
         CheckResult result;
@@ -59,6 +59,7 @@ public final class DebuggedRun {
         }
 
         if (result.check().isPlain() && !result.calls().isEmpty()) {
+            // An ordinary test is replayed whole, so the log may go on after the row or try that the result shows.
             boolean returned = result.passed() || result.outcome() == Outcome.FAILED;
             log.endWith(result.calls().get(result.calls().size() - 1).ordinal(), returned);
         }
@@ -70,14 +71,14 @@ public final class DebuggedRun {
             return Optional.empty();
         }
         CallLog.Call stop = chosen.get();
-        String last = result.passed() ? "the last call" : "the failing call";
-        String which = number == FAILING_CALL ? last : "call " + number;
+        String defaultCall = result.passed() ? "the last call" : "the failing call";
+        String which = number == FAILING_CALL ? defaultCall : "call " + number;
         announce(which + ": " + stop.name() + " of " + stop.object());
         replay(token, new CallLog(call -> stopInNextMethodIf(call.number() == stop.number())));
         return DebugStop.takeLine();
     }
 
-    private Optional<StackTraceElement> stopInTest(Token token, int number) throws Ungradable {
+    private Optional<StackTraceElement> stopInImportedTest(Token token, int number) throws Ungradable {
         try (LoadedSubject loaded = loader.load(compiled)) {
             CheckResult result;
             PrintedOutput discarded = new PrintedOutput();

@@ -13,6 +13,7 @@ import java.util.Arrays;
 /**
  * Runs a JVM up to its {@link DebugStop}, and then hands the connection to the learner's debugger. The agent's option
  * {@code onthrow} stops there too, but a debugger can call methods only at a stop that was requested over JDWP.
+ * JDWP is the Java Debug Wire Protocol, whose specification gives the codes and byte offsets below.
  */
 final class StoppedJvm {
 

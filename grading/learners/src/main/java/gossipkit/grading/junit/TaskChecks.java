@@ -41,6 +41,7 @@ public final class TaskChecks implements BeforeAllCallback, AfterAllCallback {
         if (state == State.CLOSED) {
             open();
         }
+        // If the learner has not begun the lab, the one test NOT_BEGUN stands for every check.
         tests.stream()
                 .filter(test -> List.of(check, ItemTests.NOT_BEGUN).contains(test.getDisplayName()))
                 .findFirst()

@@ -17,7 +17,6 @@ public record QuizFiles(KitFolder kit, Lab lab) {
         return kit.instructions(lab).resolve("QUIZ.md");
     }
 
-    /** The answer sheet, in which learners write their answers. */
     public Path sheet() {
         return kit.instructions(lab).resolve("quiz.txt");
     }

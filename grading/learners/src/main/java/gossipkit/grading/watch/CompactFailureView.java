@@ -20,7 +20,7 @@ final class CompactFailureView {
     private final List<String> state;
     private final List<String> diagram;
     private final List<String> hint;
-    private final List<String> suspects;
+    private final List<String> suspiciousLines;
 
     /** @param hints how many hints the user has asked for */
     CompactFailureView(CheckReport check, int hints, Paint paint, int columns) {
@@ -37,7 +37,7 @@ final class CompactFailureView {
         hint = shown.isEmpty()
                 ? List.of()
                 : Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns);
-        suspects = SuspectsText.brief(check.suspects(), hints, columns);
+        suspiciousLines = SuspectsText.brief(check.suspects(), hints, columns);
     }
 
     /** At most {@code rowsMax} uncut lines; empty if the failure has no diagram, or the shortest form needs more. */
@@ -46,20 +46,21 @@ final class CompactFailureView {
         if (diagram.isEmpty() || freeRows < DIAGRAM_ROWS_MIN) {
             return Optional.empty();
         }
-        List<String> shownSuspects = freeRows - suspects.size() < DIAGRAM_ROWS_MIN ? List.of() : suspects;
-        freeRows -= shownSuspects.size();
+        List<String> shownLines = freeRows - suspiciousLines.size() < DIAGRAM_ROWS_MIN ? List.of() : suspiciousLines;
+        freeRows -= shownLines.size();
         List<String> lines = new ArrayList<>(findingLines);
         if (state.size() + diagram.size() < freeRows) {
             lines.addAll(state);
         }
         lines.add(diagram.get(0));
+        // Two rows go to the members' names and to the line "press m".
         int steps = Math.min(diagram.size() - 1, freeRows - 2);
         if (steps < diagram.size() - 1) {
             lines.add(paint.weak("       ... press m for the earlier steps"));
         }
         lines.addAll(diagram.subList(diagram.size() - steps, diagram.size()));
         lines.addAll(hint);
-        lines.addAll(shownSuspects);
+        lines.addAll(shownLines);
         if (steps == diagram.size() - 1) {
             lines.add(paint.weak("  ... press m for more"));
         }

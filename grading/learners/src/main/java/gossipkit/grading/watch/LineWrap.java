@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 
-/** Fits coloured text into the width of a terminal. */
+/** Fits coloured text into a terminal's width. No new line may start with what a build server takes for a command. */
 public final class LineWrap {
 
     private static final int COLUMNS_MIN = 20;
 
     private LineWrap() {}
 
-    /** A line with a command of the kit stays whole, so that it can be copied. */
+    /** Wraps the text. A line with {@code kit replay} or {@code kit grade} stays whole, so that it can be copied. */
     public static String exceptCommands(String text, Paint paint) {
         return Stream.of(text.split("\n", -1))
                 .flatMap(line -> line.contains(paint.kit().line("replay") + " ")

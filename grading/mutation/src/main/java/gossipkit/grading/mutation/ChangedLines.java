@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the lines that a mutant's diff changes or adds, to see whether a grade points to them. If none of them has
- * instructions, as after a pure deletion, the nearest line with instructions on each side counts instead.
+ * bytecode instructions, as after a pure deletion, the nearest line with some on each side counts instead.
  */
 final class ChangedLines {
 

@@ -15,7 +15,7 @@ public final class ClassicMutants {
 
     private ClassicMutants() {}
 
-    /** The mutants that {@code origin: sheet} marks as classic mistakes, or else one fitting mutant for each. */
+    /** The mutants marked as classic mistakes ({@code origin: sheet}). If none is, one fitting mutant per mistake. */
     public static List<MutantResult> among(List<MutantResult> results, Lab lab) {
         List<MutantResult> ofSheet = results.stream()
                 .filter(result -> result.mutant().origin().equals("sheet"))

@@ -128,6 +128,7 @@ public final class FailureRecord {
         return of(mutant, subset).failed();
     }
 
+    /** The result of running only the given checks on the mutant. Runs them if the record lacks it. */
     MutantFailures of(KnownMutant mutant, List<CheckInfo> subset) {
         return store.get(
                 id(mutant, subset), run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, subset, seed));

@@ -17,7 +17,6 @@ public record FirstFailure(String item, Optional<String> rule, boolean lineFound
         return new FirstFailure(group.item().item().id(), group.rule().map(Rule::id), lineFound);
     }
 
-    /** For example {@code P4 in ping_ack}. */
     @Override
     public String toString() {
         return rule.orElse("no rule") + " in " + item;

@@ -35,9 +35,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the mutants by which learners' tests are graded. In an imported lab, a mutant counts only if no visible test
- * kills it, since learners could copy that test, and a hidden test does, since it might otherwise be correct code. A
- * lab that an earlier release imported without this rule keeps its mutants, so that its scores stay the same.
+ * Chooses the mutants by which learners' tests are graded. In an imported lab ({@link Lab#isProject}), no visible test
+ * may kill the mutant, since learners could copy that test. A hidden test must kill it, or it might be correct code.
+ * A "converted" lab, which an earlier release imported without this rule, keeps its mutants and so its scores.
  */
 public record GradedMutants(KitFolder kit, Lab lab) {
 

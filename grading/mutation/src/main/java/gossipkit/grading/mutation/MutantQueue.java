@@ -34,7 +34,7 @@ final class MutantQueue {
     private int mutantsAdded;
     private int mutantsDone;
 
-    /** @param locally gives the result without a worker; empty for PIT's mutants */
+    /** A job. {@code result} takes a worker's answer. {@code locally} runs the job here; empty for PIT's mutants. */
     private record Entry(Request request, Consumer<Answer> result, Optional<Runnable> locally) {}
 
     /** A queue for the written mutants of that run. */

@@ -54,7 +54,6 @@ public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
         return reason.isEmpty() ? "passed" : "not passed";
     }
 
-    /** For example {@code not passed: classic mistake A}. */
     public String text() {
         return word() + reason.map(": "::concat).orElse("");
     }

@@ -27,7 +27,7 @@ final class MutantWorker {
 
     private final WorkerPipe pipe;
     private final Subjects subjects = new Subjects();
-    /** All written mutants of a queue are of one lab, so they share this run and its {@link Tapes}. */
+    /** All written mutants of a queue are of one lab, so they share this run and its {@link Tapes} (recorded runs). */
     private MutantRun run;
 
     /** Exactly one of the two jobs is present. */
@@ -48,7 +48,6 @@ final class MutantWorker {
         this.pipe = pipe;
     }
 
-    /** The command line that starts a worker with that folder for temporary files. */
     static Program program(KitFolder kit, Path temporary) {
         List<String> command = new ArrayList<>(ThisJava.command());
         // Thousands of classes are loaded and compiled. These limits come first, so inherited options override them.

@@ -29,13 +29,13 @@ final class PitCache {
     Optional<PitResults> find(PitTarget target) {
         return store(target)
                 .find(target.name(), target.sources().codeHash(), Kept.class)
-                .flatMap(kept -> kept.text().equals(text(target))
+                .flatMap(kept -> kept.text().equals(textHash(target))
                         ? Optional.of(kept.results())
                         : renumbered(kept.results(), target));
     }
 
     void put(PitTarget target, PitResults results) {
-        store(target).put(target.name(), target.sources().codeHash(), new Kept(text(target), results));
+        store(target).put(target.name(), target.sources().codeHash(), new Kept(textHash(target), results));
     }
 
     /** The methods that PIT leaves out. They do not depend on the checks, so they have a file of their own. */
@@ -44,14 +44,14 @@ final class PitCache {
         return new ResultStore(file, "", KitVersion.text() + PitMutants.MUTATORS)
                 .get(
                         target.name(),
-                        text(target),
+                        textHash(target),
                         Unmutated.class,
-                        () -> new Unmutated(untried(target).unmutated()))
+                        () -> new Unmutated(findMutations(target).unmutated()))
                 .methods();
     }
 
     /** Compiles the target and finds its mutations, but runs no check on them. */
-    PitRun untried(PitTarget target) {
+    PitRun findMutations(PitTarget target) {
         return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
     }
 
@@ -62,10 +62,10 @@ final class PitCache {
 
     /** Updates the line numbers, after an edit that has changed only comments or layout. */
     private Optional<PitResults> renumbered(PitResults results, PitTarget target) {
-        return results.movedTo(untried(target).mutations());
+        return results.movedTo(findMutations(target).mutations());
     }
 
-    private static String text(PitTarget target) {
+    private static String textHash(PitTarget target) {
         return SourceNormalizer.hash(target.sources().files());
     }
 

@@ -26,7 +26,6 @@ public record PitFindings(
                 unmutated);
     }
 
-    /** The outcomes of the reference and then of the variants. */
     public List<PitOutcome> all() {
         return Stream.concat(Stream.of(reference), variants.stream()).toList();
     }
@@ -36,7 +35,6 @@ public record PitFindings(
         return PitOutcome.sum("variants", variants);
     }
 
-    /** The score of the variants, or why there is none. */
     public String variantsText() {
         if (variantsPending) {
             return "not finished";

@@ -127,13 +127,13 @@ public final class PitLookup {
             return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
         }
         Optional<PitResults> results = hasUserFile ? userFileResults(target, checks) : mavenResults(target, checks);
-        boolean hasRun = hasUserFile
+        boolean isStaleIfMissing = hasUserFile
                 || Files.exists(cache.file(target))
                 || firstCovering(target, mavenReport.stream().toList())
                         .filter(xml -> resultsIfCurrent(xml, target, checks).isEmpty())
                         .isPresent();
         return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), ResultOrigin.PIT_FILE))
-                .orElse(PitOutcome.missing(target.name(), hasRun));
+                .orElse(PitOutcome.missing(target.name(), isStaleIfMissing));
     }
 
     private Optional<PitResults> userFileResults(PitTarget target, CheckCatalogue checks) {
@@ -153,7 +153,7 @@ public final class PitLookup {
     private boolean coversEachMethod(PitResults results, PitTarget target) {
         Set<String> mutated =
                 results.mutations().stream().map(PitMutation::method).collect(Collectors.toSet());
-        Optional<String> missing = cache.untried(target).mutations().stream()
+        Optional<String> missing = cache.findMutations(target).mutations().stream()
                 .map(PitMutation::method)
                 .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
                 .findFirst();
@@ -175,7 +175,7 @@ public final class PitLookup {
                 : PitXml.results(xml, target.sources().files(), checks);
     }
 
-    /** The sources are those of the reference and of the checks, without the starters and the other labs. */
+    /** The sources are those of the reference and of the checks, without the starters and the labs it does not use. */
     private boolean isOlderThanASource(PitFile xml, Lab lab) {
         String ignoredPaths = Labs.names().stream()
                 .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))

@@ -114,7 +114,6 @@ final class PitMutants {
         return original.fileOf(mutation.getClassName().asJavaName());
     }
 
-    /** The classes with that one mutation. */
     CompiledSubject mutant(int number) {
         MutationDetails mutation = details.get(number);
         SortedMap<String, byte[]> classes = new TreeMap<>(original.classes());

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param stale whether there are only results from before a change of the code or the checks
  * @param target what was mutated; empty if there are no results, or they are those of several classes
  * @param problems the problems in the target's file of exclusions
+ * @param origins where the result of each mutant comes from
  */
 public record PitOutcome(
         String name,

@@ -70,6 +70,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
 
     /** The kit's references share one exclusions file. If two labs have the class, the mutated line decides. */
     private boolean isOfAnotherLab(String entry, KitFolder kit) {
+        // An entry reads: Class.method | mutator | mutated line
         String file = entry.replaceFirst("[^\\w/].*", "") + ".java";
         String line = entry.replaceFirst("(.*? \\| ){2}", "");
         String ownSource = sources.files().getOrDefault(file, "");

@@ -32,7 +32,6 @@ public enum ResultOrigin {
                 .collect(Collectors.joining(", ", "results: ", ""));
     }
 
-    /** Whether this command has computed all the results itself. */
     public static boolean areAllNow(List<ResultOrigin> results) {
         return results.stream().allMatch(NOW::equals);
     }

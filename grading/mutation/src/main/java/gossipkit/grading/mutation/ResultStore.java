@@ -30,7 +30,7 @@ public final class ResultStore {
     private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + CHECKSUM_DIGITS + "}) (\\{.*)");
 
     private final Path file;
-    private final String checks;
+    private final String checksHash;
     private final String header;
     private final SortedMap<String, Entry> entries = new TreeMap<>();
     private final SortedMap<String, Entry> entriesIncludingStale = new TreeMap<>();
@@ -41,12 +41,12 @@ public final class ResultStore {
      * Reads the file, if it exists.
      *
      * @param comment the file's description, in lines that begin with {@code #}
-     * @param checks the hash of everything that all its results depend on
+     * @param checksHash the hash of everything that all its results depend on
      */
-    public ResultStore(Path file, String comment, String checks) {
+    public ResultStore(Path file, String comment, String checksHash) {
         this.file = file;
-        this.checks = checks;
-        String checksLine = "checks " + checksum(checks);
+        this.checksHash = checksHash;
+        String checksLine = "checks " + checksum(checksHash);
         this.header = comment + checksLine + "\n";
         List<String> lines = read(file);
         lines.stream()
@@ -59,7 +59,6 @@ public final class ResultStore {
         }
     }
 
-    /** The file of a store in the {@link #cache} of that kit. */
     public static Path inCache(KitFolder kit, Lab lab, String name) {
         return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
     }
@@ -87,7 +86,7 @@ public final class ResultStore {
     /** Empty if the result is missing, edited or stale. {@code codeHash} covers what this result alone depends on. */
     public <T extends Record> Optional<T> find(String id, String codeHash, Class<T> type) {
         return Optional.ofNullable(entries.get(id))
-                .filter(entry -> entry.checksum().equals(checksum(checks, id, codeHash, entry.json())))
+                .filter(entry -> entry.checksum().equals(checksum(checksHash, id, codeHash, entry.json())))
                 .flatMap(entry -> parse(entry, type));
     }
 
@@ -120,11 +119,10 @@ public final class ResultStore {
     /** Writes the file at once, so that an interrupted run resumes. */
     void put(String id, String codeHash, Record result) {
         String json = WireText.of(result);
-        entries.put(id, new Entry(checksum(checks, id, codeHash, json), json));
+        entries.put(id, new Entry(checksum(checksHash, id, codeHash, json), json));
         write();
     }
 
-    /** Drops all results except those with the given ids. */
     void retain(Collection<String> ids) {
         if (entries.keySet().retainAll(ids)) {
             write();

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * Runs the {@link TestSuggester} on PIT's survivors in an imported lab, and holds the result for the mutation report.
  *
  * @param before PIT's results on the reference, with the lab's own tests
- * @param survivors the mutants that the search was given, in the order of their indexes
+ * @param survivors the survivors that count in the score. {@code found} names each by its index in this list
  */
 public record SuggestedTests(
         SuggestionResult found, PitResults before, List<PitMutation> survivors, ComparedSubmissions cohort) {

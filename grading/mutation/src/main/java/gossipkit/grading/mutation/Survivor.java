@@ -73,7 +73,6 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return String.format(Locale.ROOT, count == 1 ? "%d call" : "%,d calls", count);
     }
 
-    /** The {@link #evidence}, with the answers of the mutant and of its original. */
     public String evidenceWithAnswers() {
         return evidence()
                 + run().flatMap(Witness.Run::answers)

@@ -26,6 +26,7 @@ final class AwkwardRuns {
             inputs.add(Input.setting(Kind.ADDRESSES, draw.below(AddressMappingMember.CHOICES.size())));
         }
         int firstNumber = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
+        // An entry of DELAYS holds announceDelay, graftTimeout and retryTimeout.
         SearchSequences searches =
                 new SearchSequences(draw, History.DELAYS.get(delays).get(1));
         if (draw.number() % 3 == 0) {
@@ -41,7 +42,8 @@ final class AwkwardRuns {
 
     /**
      * Returns random steps, with waits that let the given delays overlap. A message is soon known, so the steps move on
-     * to higher message numbers. An {@link Input} takes a kind, a peer, a message number and milliseconds.
+     * to higher message numbers. An {@link Input} takes a kind, a peer, a message number and milliseconds. The number 0
+     * means the member's own last message.
      */
     private static List<Input> randomSteps(Draw draw, int length, List<Integer> delays, int firstNumber) {
         List<Kind> mix = new ArrayList<>(draw.mix(List.of(

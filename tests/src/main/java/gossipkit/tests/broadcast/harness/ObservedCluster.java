@@ -41,7 +41,6 @@ public final class ObservedCluster {
                 .cluster();
     }
 
-    /** Links members with the default settings, and plays the script. */
     public static ObservedCluster after(Graph graph, Consumer<ObservedCluster> script) {
         return after(graph, BroadcastSettings.defaults(), script);
     }
@@ -122,7 +121,7 @@ public final class ObservedCluster {
         return measurement(when + ", a message is lost. Missing deliveries", count(lack -> Math.max(0, lack)));
     }
 
-    /** Sums, over all running members and payloads, a function of the expected minus the actual deliveries. */
+    /** Sums {@code wrong(lack)} over all running members and payloads. The lack is expected minus actual deliveries. */
     private long count(IntUnaryOperator wrong) {
         Map<Bytes, Integer> due = said.stream().collect(Collectors.toMap(payload -> payload, once -> 1, Integer::sum));
         return living().stream()

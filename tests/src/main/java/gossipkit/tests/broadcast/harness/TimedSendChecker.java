@@ -9,7 +9,10 @@ import gossipkit.net.Address;
 import java.util.List;
 import java.util.Set;
 
-/** Checks the IHaves and Grafts that a member sends when its timers fire, and reports those that are overdue. */
+/**
+ * Checks the announcements (IHave) and requests (Graft) that a member sends when its timers fire, and reports overdue
+ * ones. A search is the member's wait for a missing message, and its holders are the peers that have announced it.
+ */
 record TimedSendChecker(BroadcastSettings settings, ExpectedMember expected, BroadcastWords words, Findings findings) {
 
     @FunctionalInterface

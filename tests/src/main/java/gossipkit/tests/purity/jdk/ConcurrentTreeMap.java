@@ -24,7 +24,7 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     private NavigableMap<K, V> tree;
 
-    /** Counts the changes of the whole tree, through any of its views. */
+    /** Counts the calls, through any view, that may add or remove a key. A {@link TreeCursor} watches it. */
     private AtomicLong changes;
 
     public ConcurrentTreeMap() {
@@ -248,7 +248,7 @@ public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements Concur
 
     @Override
     public NavigableSet<K> keySet() {
-        return new ConcurrentTreeSet<>(this, null);
+        return new ConcurrentTreeSet<>(this, null); // With null, the set refuses add().
     }
 
     @Override

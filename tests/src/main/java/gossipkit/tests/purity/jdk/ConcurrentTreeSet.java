@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 /** The gate's replacement for {@code ConcurrentSkipListSet}, and the key set of a {@link ConcurrentTreeMap}. */
 public class ConcurrentTreeSet<E> extends AbstractSet<E> implements NavigableSet<E>, Cloneable {
 
-    /** Null in the set of keys of a map, to which nothing can be added. */
+    /** The dummy value that {@code add} stores: {@code true}. Null in the key set of a map, which refuses to add. */
     private final Object valueOfNewKeys;
 
     private ConcurrentTreeMap<E, Object> map;

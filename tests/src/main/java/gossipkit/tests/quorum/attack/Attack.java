@@ -5,8 +5,7 @@ import java.util.function.Consumer;
 /**
  * A scripted run of a "quorum" group with at most f faulty members, so Bracha's proof holds for any message order.
  *
- * @param size the number of members, n
- * @param faults the number of faulty members that the group tolerates, f
+ * @param faults f, the number of faulty members that a group of n = {@code size} members tolerates
  * @param liars how many members are faulty; they have the highest numbers
  * @param strangers how many non-members have a valid certificate
  * @param event what happens, as the end of a sentence that begins with "when"

@@ -64,7 +64,7 @@ final class AttackedGroup {
                 Roles.honest().played(IntStream.concat(liars(), strangers()).toArray()));
     }
 
-    /** Returns a valid certificate of a member or stranger. Edition 0 is the node's usual certificate. */
+    /** Returns a valid certificate of any node. Each edition has its own serial, and edition 0 is the usual one. */
     static Certificate certificate(int node, int edition) {
         return Certificates.issue(NAME, Nodes.address(node), 1_000L * edition + node, Certificates.USUAL_EXPIRY);
     }
@@ -110,12 +110,11 @@ final class AttackedGroup {
         members.run(node, "revoke(" + certificate.serial() + ")", member -> member.revoke(certificate.serial()));
     }
 
-    /** Delivers a faulty node's message for the origin's first slot at once. */
+    /** Delivers a faulty node's message at once. It is for the first slot (broadcast) of the node {@code origin}. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload) {
         lie(from, to, kind, origin, payload, certificate(from, 0));
     }
 
-    /** Delivers a faulty node's message for the origin's first slot at once, with the given certificate. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload, Certificate shown) {
         members.tell(from, to, message(kind, origin, payload, shown));
     }

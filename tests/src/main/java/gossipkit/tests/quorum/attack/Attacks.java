@@ -32,8 +32,8 @@ public final class Attacks {
     private static final Certificate GOOD = certificate(4, 0);
 
     /**
-     * Each attack starts with n and f, and a constructor call adds the numbers of liars and strangers. Small groups
-     * come first, because a report shows the first attack that fails.
+     * Each attack starts with n (members) and f (tolerated faults). A constructor call adds the numbers of liars and
+     * strangers (non-members). Small groups come first, because a report shows the first attack that fails.
      */
     public static final List<Attack> ALL = List.of(
             Attack.of(4, 1, "one member is silent", Attacks::silence),
@@ -63,7 +63,7 @@ public final class Attacks {
             proposeWith("the certificate of node3", group -> certificate(3, 0)),
             proposeWith("another group's certificate", group -> issue("club", GOOD.holder(), 5, GOOD.expires())));
 
-    /** In these runs with task 6, nothing may be delivered. */
+    /** The liar's certificate has expired or is revoked (task 6, "lapse"), so nothing may be delivered. */
     public static final List<Attack> LAPSED_CERTIFICATES = List.of(
             proposeWith("an expired certificate", group -> issue(NAME, GOOD.holder(), 5, Instant.EPOCH)),
             proposeWith("a revoked certificate", group -> {
@@ -72,7 +72,7 @@ public final class Attacks {
                 return GOOD;
             }));
 
-    /** The runs with task 6. Only certificates of the liar are revoked, so there is still one faulty member. */
+    /** The runs for task 6. Only certificates of the liar are revoked, so there is still one faulty member. */
     public static final List<Attack> WITH_LAPSE = List.of(
             Attack.of(4, 1, "a liar's certificate is revoked during a broadcast", Attacks::revokeMidway),
             Attack.of(5, 1, "a liar tells two stories after a revocation", group -> {
@@ -80,7 +80,7 @@ public final class Attacks {
                 equivocate(group);
             }));
 
-    /** The run with task 7. */
+    /** The run for task 7, "flood". */
     public static final List<Attack> WITH_FLOOD =
             List.of(Attack.of(4, 1, "they reach and exceed maxBroadcasts and maxPayload", Attacks::reachLimits));
 
@@ -222,6 +222,7 @@ public final class Attacks {
         broadcastAfterLies(group);
     }
 
+    /** The liar casts each vote once per edition. Different editions are different valid certificates of the liar. */
     private static void repeatVotes(AttackedGroup group, int... editions) {
         for (Kind kind : List.of(ECHO, READY)) {
             for (int edition : editions) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** What the honest members have broadcast in an {@link Attack}, and what each of them has delivered. */
 public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> deliveries) {
 
-    /** A broadcast without its slot number, so that a subject may number its slots in another way. */
+    /** A broadcast by the member {@code origin}. It omits the slot number, so a subject may number in another way. */
     record Broadcast(Address origin, Bytes payload) {
 
         static Broadcast of(Deliver delivery) {
@@ -39,6 +39,7 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
         return all().filter(delivery -> !hasHonestOrigin(delivery)).count();
     }
 
+    /** In how many slots (numbered broadcasts) honest members deliver different payloads. */
     public long splitSlots() {
         return slots().filter(slot -> deliveriesIn(slot).distinct().count() > 1).count();
     }

@@ -31,7 +31,7 @@ public enum Credential {
     EXPIRED,
     /** Expired at {@link Instant#MIN}. */
     ANCIENT,
-    /** Signed with another key. This and all later constants break rule A2. */
+    /** Signed with another key. This and all later constants break rule A2: signature, group or holder is wrong. */
     FORGED,
     UNSIGNED,
     /** {@link #USUAL}, altered to a later expiry. */
@@ -56,7 +56,7 @@ public enum Credential {
     RECEIVERS,
     /** A copy of the certificate of the slot's origin. */
     ORIGINS,
-    /** Genuine, for another port of the sender's host. */
+    /** Genuine, for an address that differs from the sender's only in the port. */
     OTHER_PORT,
     /** {@link #USUAL}, altered to an expiry in the past. */
     BACKDATED;
@@ -91,7 +91,7 @@ public enum Credential {
                 });
     }
 
-    /** Builds the certificate that the sender shows in a slot of the given origin. */
+    /** Builds the certificate that the sender shows in a slot (broadcast) that belongs to {@code origin}. */
     Certificate of(GroupSetup setup, int sender, int origin) {
         int who = setup.node(sender);
         Address holder = setup.address(who);

@@ -45,7 +45,7 @@ final class GroupSetup {
     private final List<Move> moves;
     private final List<Address> addresses;
     private final Group group;
-    private final Certificate own;
+    private final Certificate own; // The certificate of node1, the member under test.
 
     GroupSetup(List<Move> moves) {
         this.moves = moves;
@@ -107,7 +107,7 @@ final class GroupSetup {
         return Certificates.issue(group.name(), address(who), serial, Certificates.USUAL_EXPIRY);
     }
 
-    /** Returns the calls that the moves make on node1. */
+    /** Returns the calls that the moves make on node1. A {@link Row.Repeat} makes a series of the move after it. */
     History history() {
         List<Call> calls = new ArrayList<>();
         Move before = null;

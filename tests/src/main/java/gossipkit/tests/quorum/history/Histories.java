@@ -43,6 +43,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         List<Function<Draw, List<Move>>> generators = new ArrayList<>(targeted);
         int randomCount = COUNT - targeted.size() - LargeHistories.ALL.size();
         for (int done = 0; done < randomCount; done++) {
+            // Spreads the random histories evenly over the tasks from ECHO to FLOOD.
             int task = Task.ECHO + done * (Task.FLOOD - Task.PROPOSE) / randomCount;
             generators.add(draw -> RandomHistory.upTo(task, draw));
         }
@@ -91,7 +92,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         }
     }
 
-    /** Returns a trial under all rules. It is marked as large, so it runs once: a member has no state to inspect. */
+    /** Returns the history as a trial of all rules. A member has no state to inspect, so LARGE + 1 avoids reruns. */
     public static Trial trial(List<Move> moves) {
         return new Trial(
                 moves,

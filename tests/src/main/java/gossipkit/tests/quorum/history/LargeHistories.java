@@ -56,7 +56,7 @@ final class LargeHistories {
         return moves;
     }
 
-    /** Each address votes beside its neighbour, proposes in its neighbour's name, and shows its certificate. */
+    /** Each look-alike address proposes in its neighbour's name, shows its neighbour's certificate, and votes. */
     private static List<Move> similarAddresses() {
         int members = GroupSetup.AWKWARD_ADDRESSES.size();
         List<Move> moves = new ArrayList<>(List.of(new Size(members, 3), new AwkwardAddresses(0)));

@@ -14,8 +14,7 @@ import java.util.stream.LongStream;
  * The move of a "quorum" history in which a message arrives. The copy methods each change one component.
  *
  * @param to the receiver in a {@link Storm}; other histories send everything to node1
- * @param origin the member that owns the slot (one broadcast)
- * @param number the number of the slot
+ * @param origin the member that owns the slot (one broadcast); {@code number} tells its slots apart
  */
 public record Message(Kind kind, int sender, int to, int origin, long number, Payload payload, Credential credential)
         implements Move {
@@ -102,7 +101,7 @@ public record Message(Kind kind, int sender, int to, int origin, long number, Pa
         LongStream.of(0, 1, 2, number < 0 ? -1 : History.USUAL_MAX_BROADCASTS, number / 2)
                 .filter(tame -> number < 0 ? tame > number : tame < number)
                 .forEach(tame -> all.add(one -> one.number == number ? one.numbered(tame) : one));
-        if (sender < MALLORY || origin < MALLORY) {
+        if (sender < MALLORY || origin < MALLORY) { // NEIGHBOUR and LOOKALIKE become MALLORY, the plain stranger.
             all.add(one -> one.from(Math.max(MALLORY, one.sender)).of(Math.max(MALLORY, one.origin)));
         }
         return all;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * kind of message, at each threshold, and in random histories.
  *
  * @param task the first task that the variation needs
- * @param moves returns the replacement: equally many moves for every message, of which the last is a message
+ * @param moves returns the replacement of a plain message: always equally many moves, and the last one is a message
  */
 record MessageVariation(int task, Function<Message, List<Move>> moves) {
 
@@ -152,7 +152,7 @@ record MessageVariation(int task, Function<Message, List<Move>> moves) {
         return plain.from(plain.sender() + 1);
     }
 
-    /** Returns the message in another slot of the same origin. */
+    /** Returns the message in another slot (broadcast) of the same origin. A number up to 7 stays up to 7. */
     static Message elsewhere(Message plain) {
         return plain.numbered(plain.number() ^ (History.LOW_NUMBER_MAX + 1) / 2);
     }

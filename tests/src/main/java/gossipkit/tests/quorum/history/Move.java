@@ -19,7 +19,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
     /** A stranger (non-member) whose address resembles no member's. */
     int MALLORY = -1;
 
-    /** A stranger on the host of the last member. */
+    /** A stranger whose address has the host name of the last member. */
     int NEIGHBOUR = -2;
 
     /** A stranger whose address has the hash code of the last member's. */
@@ -40,7 +40,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         }
     }
 
-    /** The host revokes a serial: the serial of the holder's certificate plus the offset. */
+    /** The host of member {@code at} revokes a serial: that of the holder's certificate plus the offset. */
     record Revocation(int at, int holder, Credential credential, long offset) implements Move {
 
         @Override

@@ -48,14 +48,14 @@ public enum Payload {
 
     private static final int BYTE_VALUES = 256;
 
-    private final String hex;
+    private final String hex; // Null if bytes() computes the payload from maxPayload or the sender.
 
     Payload(String hex) {
         this.hex = hex;
     }
 
     Payload twin() {
-        return values()[ordinal() ^ 1];
+        return values()[ordinal() ^ 1]; // Twins are declared next to each other. OWN_STORY has none.
     }
 
     /** A limit above {@link Awkward#HUGE} cannot be reached: then "full" and "too large" are only fairly long. */

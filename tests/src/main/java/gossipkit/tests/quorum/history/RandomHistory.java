@@ -128,13 +128,11 @@ final class RandomHistory {
         return moves;
     }
 
-    /**
-     * Returns the Proposes and votes of a few slots, as far as the task handles them: in order, reversed or shuffled.
-     */
+    /** Returns the Proposes and votes of a few slots that the task can handle: in order, reversed or shuffled. */
     private static List<Message> messages(int task, Draw draw, int members) {
         List<Message> all = new ArrayList<>();
         Payload proposed = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
-        int origin = draw.between(1, members) + members;
+        int origin = draw.between(1, members) + members; // Numbers wrap around; a variation may subtract 1.
         int slots = task == Task.ECHO ? 4 : members > 5 ? 1 : 2;
         for (int slot = 0; slot < slots; slot++) {
             Message first =

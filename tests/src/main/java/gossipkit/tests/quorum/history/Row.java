@@ -2,13 +2,13 @@ package gossipkit.tests.quorum.history;
 
 import gossipkit.quorum.Kind;
 
-/** A {@link Move} in the flat form that replay tokens and checks of earlier releases use, with conversions. */
+/** A {@link Move} as the flat row of older tokens and checks. {@link #move} shows what a field means in each type. */
 public record Row(String type, int who, int to, int origin, long number, int payload, Credential credential) {
 
     /** Marks the next move as the first of a {@link Series}. Only converted rows contain this move. */
     record Repeat(Series.Each each, int times) implements Move {}
 
-    /** Converts this row. A negative payload number counts through the payloads after {@link Payload#SMALL}. */
+    /** Converts this row. Payload number -1 means {@link Payload#FULL}, -2 the constant after it, and so on. */
     Move move() {
         int value = (int) number;
         Payload said = Payload.values()[payload >= 0 ? payload : Payload.SMALL.size() - 1 - payload];

@@ -53,7 +53,7 @@ public final class Scene {
         Optional.ofNullable(play().get(aspect)).map(Diagnosis::new).ifPresent(Diagnosis::fail);
     }
 
-    /** Fails only if the last move is the first that goes wrong in that aspect. */
+    /** Fails if the aspect's first mismatch is at the last move. Also fails on a crash, or by {@link #demandBasics}. */
     public void demandLastMove(Aspect aspect) {
         demandBasics();
         Optional.ofNullable(play().get(aspect))
@@ -72,7 +72,6 @@ public final class Scene {
         return history.calls().stream().map(call -> Player.call(member, call)).toList();
     }
 
-    /** The group and the calls that the moves stand for. */
     public History history() {
         return history;
     }

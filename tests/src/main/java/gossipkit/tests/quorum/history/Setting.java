@@ -56,6 +56,7 @@ public sealed interface Setting extends Move {
         }
     }
 
+    /** Rotates the list {@code group.members()}. Each member keeps its number and address. */
     record Rotation(int places) implements Setting {
 
         @Override

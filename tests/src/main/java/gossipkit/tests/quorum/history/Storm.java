@@ -59,7 +59,7 @@ public final class Storm {
                 soundCount + setup.setting(Lapsing.class).map(Lapsing::members).orElse(0));
         int all = moves.stream().anyMatch(move -> move instanceof Message lie && lie.sender() == Move.MALLORY)
                 ? size + 1
-                : size;
+                : size; // The stranger MALLORY, if there is one, is the extra node size + 1.
         Protocol<Quorum> protocol = QuorumProtocol.of(setup.group(), this::certificateOf, Subject::make);
         members = new ManualGroup<>(
                 protocol.withSettings(protocol.settings() + roles(all)),
@@ -111,7 +111,7 @@ public final class Storm {
         }
     }
 
-    /** @param who the sender of a message, or the holder of a revoked certificate */
+    /** @param who the sender of a message, the holder of a revoked certificate, or 0 for any other move */
     private void call(Move move, int at, int who) {
         if (at > runningCount) {
             return;

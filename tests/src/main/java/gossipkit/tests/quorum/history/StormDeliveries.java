@@ -40,7 +40,7 @@ record StormDeliveries(Map<String, List<Deliver>> deliveries, Map<Slot, Bytes> p
         boolean soundOrigin = deliveries.containsKey(QuorumWords.name(slot.origin()));
         boolean missing = perMember.stream().anyMatch(List::isEmpty);
         switch (rule) {
-            case "G1" -> {
+            case "G1" -> { // G1 is integrity, G2 consistency, G3 validity, and G4 totality.
                 boolean repeated = perMember.stream().anyMatch(all -> all.size() > 1);
                 boolean invented = soundOrigin && payloads.stream().anyMatch(one -> !one.equals(sent));
                 forbid("G1.no-duplication", repeated, "at most one delivery at each member", slot);

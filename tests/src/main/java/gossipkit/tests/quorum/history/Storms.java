@@ -20,7 +20,6 @@ import net.jqwik.api.ArbitrarySupplier;
 /** Generates the moves of {@link Storm}s: random ones, and an attack that splits a group with too low a threshold. */
 public final class Storms implements ArbitrarySupplier<List<Move>> {
 
-    /** The number of random storms that a check plays. */
     public static final int COUNT = 18;
 
     private static final List<Size> GROUPS =
@@ -31,7 +30,7 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
         return Scripts.of("quorum storm", Storms::randomStorm);
     }
 
-    /** The last member is the origin. All liars tell x to one half of the others, and y to the rest. */
+    /** The last member proposes. All liars tell x to one half of the sound (non-faulty) members, and y to the rest. */
     public static List<Move> twoStories(int members, int faults) {
         List<Move> moves = new ArrayList<>(List.of(new Size(members, faults)));
         int sound = members - faults;

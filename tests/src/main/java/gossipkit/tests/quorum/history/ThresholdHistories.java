@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Generates "quorum" histories that expose a member that counts one message too many or too few. Each has up to four
- * slots: one waits for its Propose, and the others lack one vote for the thresholds of rules Q1, Q2 and D1. In each
- * slot, a {@link MessageVariation} replaces the deciding message.
+ * slots (broadcasts): one waits for its Propose, and the others lack one vote for a threshold: Echoes for a Ready,
+ * Readies for a Ready, Readies for delivery. In each slot, a {@link MessageVariation} replaces the deciding message.
  */
 final class ThresholdHistories {
 
@@ -53,13 +53,13 @@ final class ThresholdHistories {
         int faults = group.faults();
         moves.add(group);
         moves.addAll(RandomHistory.appearance(draw));
-        // Numbers wrap around, so those of the earlier voters stay positive.
+        // This is node1, since numbers wrap around. The offset keeps the numbers of earlier voters positive.
         int self = 1 + 2 * members;
         int other = self + draw.between(1, members - 1);
         Payload payload = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
         List<Kind> kinds = List.of(Kind.PROPOSE, Kind.ECHO, Kind.READY, Kind.READY);
         List<Integer> needed = List.of(1, (members + faults) / 2 + 1, faults + 1, 2 * faults + 1);
-        int count = task < Task.DELIVER ? task - 1 : kinds.size();
+        int count = task < Task.DELIVER ? task - 1 : kinds.size(); // ECHO has one goal, and READY has two.
         int decidedBySelf = draw.below(kinds.size());
         for (int goal = 0; goal < count; goal++) {
             int who = goal == decidedBySelf ? self : other;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Simplifies a failing history for the control runs of a {@link Diagnosis}: each method removes one possible cause. */
+/** Makes simpler forms of a failing history for a {@link Diagnosis} to replay. Each lacks one possible cause. */
 final class ControlHistories {
 
     /** Only the histories of the task "flood" have more slots. */
@@ -78,7 +78,7 @@ final class ControlHistories {
                 low.calls());
     }
 
-    /** Replaces the lapsed certificates in all votes that are counted together with the last message. */
+    /** Replaces the lapsed (expired or revoked) certificates in the votes that are counted with the last message. */
     static History withLastingVoters(History history) {
         Arrival last = history.lastArrival().orElseThrow();
         List<Certificate> lapsed = history.arrivals()

@@ -113,6 +113,7 @@ public final class Diagnosis {
                         : Optional.empty());
     }
 
+    /** Leaves out the messages of this kind, but only if the mismatch is in a task before the one that handles them. */
     private History without(Kind kind, int itsTask) {
         return mismatch.task() >= itsTask ? history() : history().withoutArrivals(one -> one.kind() == kind);
     }
@@ -202,7 +203,7 @@ public final class Diagnosis {
                 && Player.play(ControlHistories.sendingToTwo(history())).containsKey(Aspect.SENDING);
     }
 
-    /** If a step is missing, an ignored message has displaced a valid one, which breaks {@code clauseIfMissing}. */
+    /** If a due action is missing, an ignored message has displaced a valid one: blames {@code clauseIfMissing}. */
     private Optional<Cause> causeInIgnored(int task, String clauseIfMissing) {
         return causeInIgnored(
                 task, flaw -> new Cause(task, mismatch.fault() == Fault.MISSING ? clauseIfMissing : flaw.clause()));
@@ -224,6 +225,7 @@ public final class Diagnosis {
                         control(history().withoutArrivals(one -> differs.test(last, one)), mismatch.task(), clause));
     }
 
+    /** Makes the control run only if the last call is a message whose due action is missing or wrong. */
     private Optional<Cause> ifMissing(Supplier<Optional<Cause>> control) {
         return mismatch.isLacking() && history().lastArrival().isPresent() ? control.get() : Optional.empty();
     }
@@ -232,7 +234,7 @@ public final class Diagnosis {
         return control(easier, () -> new Cause(task, clause));
     }
 
-    /** Returns the cause if the member passes the easier history. Otherwise the search goes on in that history. */
+    /** Returns the cause if the member passes the easier history. Otherwise its mismatch replaces {@link #mismatch}. */
     private Optional<Cause> control(History easier, Supplier<Cause> ifPassed) {
         Mismatch remaining =
                 easier.equals(history()) ? mismatch : Player.play(easier).get(mismatch.aspect());

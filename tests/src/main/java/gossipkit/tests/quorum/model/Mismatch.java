@@ -37,7 +37,6 @@ public record Mismatch(
         CRASH
     }
 
-    /** How the result differs. */
     enum Fault {
         /** A step is not taken. */
         MISSING,
@@ -158,7 +157,7 @@ public record Mismatch(
         }
         return history.lastArrival().filter(last -> last.kind() != Kind.PROPOSE).flatMap(last -> {
             int needed = Model.votesNeeded(history.group(), last.kind(), aspect);
-            return needed == Integer.MAX_VALUE
+            return needed == Integer.MAX_VALUE // Such votes never trigger this step.
                     ? Optional.empty()
                     : Optional.of(QuorumWords.text(last.payload()) + " has " + expected.votes() + " of the " + needed
                             + (last.kind() == Kind.ECHO ? " Echoes" : " Readies") + " that it needs");

@@ -34,7 +34,7 @@ final class Model {
         }
     }
 
-    /** What a call must return. {@code votes} is the number of votes that a valid Echo's or Ready's payload now has. */
+    /** What a call must return. {@code standing} says if a message counts; {@code votes} is its payload's new total. */
     record Expectation(MessageValidity standing, List<Step> steps, int votes) {
 
         static Expectation of(Step... steps) {
@@ -54,7 +54,7 @@ final class Model {
     private final Address self;
     private final Set<Address> members;
     private final Set<Long> revoked = new HashSet<>();
-    private final Map<Round, Map<Address, Bytes>> firstMessages = new HashMap<>();
+    private final Map<Round, Map<Address, Bytes>> firstMessages = new HashMap<>(); // By sender: its first payload.
     private final Set<Taken> taken = new HashSet<>();
     private Instant now = Instant.EPOCH;
     private long broadcasts;

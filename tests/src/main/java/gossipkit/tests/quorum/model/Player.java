@@ -41,7 +41,7 @@ public final class Player {
     private final Set<Slot> delivered = new HashSet<>();
     private LoneMember<Quorum> member;
     private Expectation expected = Expectation.of();
-    private int calls;
+    private int calls; // How many calls have begun.
 
     private Player(History history) {
         this.history = history;
@@ -54,7 +54,7 @@ public final class Player {
         try {
             player.member = start(history);
             history.calls().forEach(player::play);
-        } catch (ProtocolCrash crash) {
+        } catch (ProtocolCrash crash) { // A crash has no Fault of its own, so it is recorded as EXTRA.
             player.mismatches.put(
                     Aspect.CRASH,
                     new Mismatch(player.played(), Aspect.CRASH, Fault.EXTRA, player.expected, "", Optional.of(crash)));
@@ -117,7 +117,7 @@ public final class Player {
         int others = history.group().members().size() - 1;
         sends.forEach((step, all) -> {
             if (!isToAll(all)) {
-                add(Aspect.SENDING, Fault.EXTRA, actions);
+                add(Aspect.SENDING, Fault.EXTRA, actions); // Here EXTRA means wrong receivers, also too few.
             } else if (!all.stream()
                     .allMatch(send -> send.message().certificate().equals(history.own()))) {
                 add(Aspect.SENDING, Fault.WRONG, actions);
@@ -133,7 +133,7 @@ public final class Player {
     }
 
     private static Aspect aspectOf(QuorumMessage message) {
-        return STEPS.get(message.kind().ordinal());
+        return STEPS.get(message.kind().ordinal()); // STEPS starts with the message kinds, in their order.
     }
 
     private boolean isToAll(List<Send> sends) {

@@ -46,7 +46,7 @@ public record QuorumWords(String group) implements TracedRun.Words {
         return address.host().equals("mallory") ? address.host() : address.toString();
     }
 
-    /** {@code node2#0}. */
+    /** A slot (one broadcast) as its origin and its number: {@code node2#0}. */
     public static String text(Slot slot) {
         return name(slot.origin()) + "#" + slot.number();
     }
@@ -101,6 +101,7 @@ public record QuorumWords(String group) implements TracedRun.Words {
     public Message message(Object message, String sender) {
         QuorumMessage said = (QuorumMessage) message;
         String rest = "in " + text(said.slot()) + certificateRemarks(said.certificate(), sender);
+        // The booleans say: the text is worth showing, it concerns sender and receiver, and it is not routine.
         return new Message(kind(said), kind(said), List.of(new Message.Claim("", rest, false)), List.of(), true, false);
     }
 

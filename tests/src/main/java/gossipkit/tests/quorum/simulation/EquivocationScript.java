@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The script of {@link QuorumSimulation}. node1 broadcasts x. If node1 is a liar, all liars tell x to the first half of
- * the honest members, and y to the rest.
+ * The script of {@link QuorumSimulation}. node1 broadcasts x. If there are liars, they are node1 and the next members.
+ * They equivocate: they tell x to the first half of the honest members, and y to the rest.
  */
 record EquivocationScript(Cluster<Quorum> cluster, int liars) implements Script {
 
@@ -52,7 +52,7 @@ record EquivocationScript(Cluster<Quorum> cluster, int liars) implements Script 
             lie(1, Kind.PROPOSE, "proposes x to some and y to others");
         }
         for (int liar = 1; liar <= liars; liar++) {
-            restarted(liar);
+            restarted(liar); // Only marks the member as a liar in the trace.
             lie(liar, Kind.ECHO, "echoes both stories");
             lie(liar, Kind.READY, "is ready for both stories");
         }

@@ -30,10 +30,10 @@ import java.util.stream.IntStream;
 /** {@code kit simulate quorum}: one broadcast in a small group. Honest members run the subject; the kit plays liars. */
 public final class QuorumSimulation implements SimulatedLab<Quorum> {
 
-    /** The smallest group in which 2f + 1 Echoes are too few. */
+    /** The smallest group in which 2f + 1 Echoes (first-round votes) are too few, where f is the tolerated faults. */
     private static final int MEMBERS = 5;
 
-    /** Slow enough to watch, and so even that all Echoes arrive before the first Ready. */
+    /** Slow enough to watch, and so even that all Echoes arrive before the first Ready (second-round vote). */
     private static final Duration LATENCY_MIN = Duration.ofMillis(500);
 
     private static final Duration LATENCY_MAX = Duration.ofMillis(700);
@@ -100,7 +100,7 @@ public final class QuorumSimulation implements SimulatedLab<Quorum> {
         return Optional.of(call).filter(text -> !text.equals(EquivocationScript.BECOMES_A_LIAR));
     }
 
-    /** The certificates of a simulation are all good, so a page leaves them out. */
+    /** Labels each message with its kind only. The senders' certificates are all valid, so a page leaves them out. */
     @Override
     public TracedRun.Words words() {
         return new TracedRun.Words() {

@@ -68,7 +68,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
     private final List<String> names;
     private final Board board;
     private final Map<Long, TraceEvent.Sent> inTransit = new HashMap<>();
-    /** For each member, the tally that each of its votes counts for. */
+    /** For each member, the votes (Echoes and Readies) that it has received, each with its index in TALLIES. */
     private final Map<String, Map<Vote, Integer>> votes = new HashMap<>();
 
     private final Map<String, Bytes> delivered = new HashMap<>();
@@ -144,7 +144,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
         return payload.equals(EquivocationScript.X) ? 0 : 1;
     }
 
-    /** In a group that has split, only the larger side counts. */
+    /** Counts the members that have delivered. If they have delivered different payloads, the larger side counts. */
     @Override
     public int informed() {
         return sides().values().stream().mapToInt(List::size).max().orElse(0);

@@ -36,6 +36,7 @@ public final class Scenes implements Supplier<List<Scene>> {
         node1.play(broadcast(Payload.X), broadcast(Payload.TOO_LARGE), broadcast(Payload.Y));
     }
 
+    /** A slot is one numbered broadcast of one member, its origin. The argument of propose is the origin. */
     private static void rivalProposes(Stage stage) {
         VivaMember node1 = new VivaMember(stage, 4);
         stage.ask("Three Proposes arrive in one slot of node2. The first is not from node2. What does your class do?");
@@ -49,7 +50,7 @@ public final class Scenes implements Supplier<List<Scene>> {
         VivaMember node1 = new VivaMember(stage, 6);
         stage.ask("There are six members. One Echo comes twice, and one is for another payload. When does your class"
                 + " send its Ready?");
-        // A diagram has room for five columns, so node6 stays silent.
+        // A diagram has room for five columns, so node6 stays silent. The argument of echo is the sender.
         int repeated = stage.draw(2, 3);
         node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payload.Y), echo(5), echo(1));
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Generates the histories that all "repair" checks share: with every kind of step, unusual keys and large trees. */
 final class AwkwardRuns {
 
-    /** Every ninth history has depth 2, where a root hash takes 16 times the work of depth 1. */
+    /** Every ninth history has a hash tree of depth 2, where a root hash takes 16 times the work of depth 1. */
     private static final int DEEP_EVERY = 9;
 
     /**
@@ -130,7 +130,7 @@ final class AwkwardRuns {
      * So the long messages bring few new entries, and the huge entry comes last.
      *
      * <p>The run avoids replica a, whose entries {@link History} would put into a third replica in reverse order, which
-     * takes seconds. Instead, c gets the key fay, which sorts before the others, first, and b gets it last.
+     * takes seconds. To vary the order, c gets the key fay first and b gets it last. It sorts before the others.
      */
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);

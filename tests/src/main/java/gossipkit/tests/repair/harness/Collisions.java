@@ -42,9 +42,7 @@ public final class Collisions {
         return partialChanges(pair).anyMatch(content -> !rootOf(content).equals(root));
     }
 
-    /**
-     * Contents between those of the pair: the first entry alone, or the only entry with one field from the other side.
-     */
+    /** Of several entries in pair.one(), keeps the first. A single entry gets one field at a time from pair.other(). */
     private static Stream<Map<String, Entry>> partialChanges(Pair pair) {
         Map.Entry<String, Entry> one = new TreeMap<>(pair.one()).firstEntry();
         if (pair.one().size() > 1) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks the Merkle tree hashes of one "repair" run. How a bucket is hashed is unspecified. But for each node, equal
- * entries must have equal hashes, and different entries different hashes, in all replicas and at all times (T2 to T4).
+ * Checks the Merkle tree hashes of one "repair" run. How a bucket (leaf) is hashed is unspecified. But for each node,
+ * equal entries must have equal hashes, and different entries different ones, in all replicas at all times (T2 to T4).
  */
 final class ExpectedHashes {
 
@@ -107,6 +107,7 @@ final class ExpectedHashes {
         });
     }
 
+    /** Returns the node's latest hash that conflicts: equal for other entries, or different for the same entries. */
     private Optional<Told> recordAndFindConflict(String path, Told told) {
         List<Told> all = byNode.computeIfAbsent(path, first -> new ArrayList<>());
         Told conflict = null;

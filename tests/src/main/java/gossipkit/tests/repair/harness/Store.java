@@ -115,9 +115,7 @@ public final class Store {
         return names.stream().map(replicas::entries).toList();
     }
 
-    /**
-     * Counts the keys that are outdated at any of the {@link #outdatedReplicas}. The report calls them {@code what}.
-     */
+    /** Counts the keys that are outdated at any replica. {@code what} is their description in the report. */
     public Measurement outdatedKeys(String what) {
         Set<String> outdated = new TreeSet<>();
         String shown = null;

@@ -30,7 +30,7 @@ final class AwkwardRuns {
         return steps;
     }
 
-    /** More rumours are hot than fit into a Push, and they cool one by one between the ticks. */
+    /** More rumours are hot (still pushed) than fit into a Push. Between the ticks, one after another turns cold. */
     private static List<Step> cooling(Draw draw, int first) {
         List<Step> steps = new ArrayList<>(settings(2, 1, draw.of(5, 100), draw.between(2, 3)));
         steps.add(new Step(Kind.PUSH, 0, first, first + Step.FEW - 1));

@@ -23,14 +23,13 @@ import java.util.stream.Collectors;
 /**
  * Checks the messages that one call on a "rumour" member returns, and reports each broken clause to the referee.
  *
- * @param hot the ids of those held rumours that are hot
- * @param actions what the call returned
+ * @param hot the ids of those held rumours that are hot, which means still pushed. The others are cold
  */
 record ExpectedMessages(
         RumourSettings settings, Referee rules, Map<String, Rumour> held, Set<String> hot, Actions actions) {
 
     /**
-     * Checks the answer to a Push (rule K1).
+     * Checks the answer to a Push (rule K1): a Known, which names the rumours that the member already held.
      *
      * @param known the ids in the Push that the member held before
      * @param news the ids that were new. All other rumours of the Push have expired, and the answer may name them
@@ -51,7 +50,7 @@ record ExpectedMessages(
         }
     }
 
-    /** Rule Q2. The answer may still contain expired rumours. */
+    /** Checks the answer to a Pull (rule Q2). It may still contain rumours that are over, which means expired. */
     void checkAnswerToPull(Address from, Pull pull, Predicate<Rumour> isOver) {
         checkRumoursUnchanged();
         Set<String> due = new TreeSet<>(held.keySet());

@@ -13,8 +13,8 @@ import java.util.Set;
 /**
  * Compares {@code held()} and {@code hot()} of a "rumour" member with the model, and reports each broken clause.
  *
- * @param timesKnown for the id of each hot rumour, how many Knowns have named it
- * @param justCooled the ids of the rumours that the last call has cooled
+ * @param timesKnown for the id of each hot (still pushed) rumour, how many Knowns ("I knew that") have named it
+ * @param justCooled the ids of the rumours that the last call has made cold, which means held but not pushed
  * @param ends the expiry of each rumour that the member was given
  */
 record ExpectedViews(

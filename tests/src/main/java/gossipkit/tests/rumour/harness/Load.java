@@ -42,7 +42,6 @@ public record Load(int amongFew, int amongMany) {
                 .orElseThrow();
     }
 
-    /** How many more messages the member sends in the large group. */
     public int growth() {
         return amongMany - amongFew;
     }

@@ -56,6 +56,7 @@ public final class Spread {
     private final List<RumourAt> repeated = new ArrayList<>();
     private final List<RumourAt> pushed = new ArrayList<>();
 
+    /** {@code text} describes the run in a report. {@code duplication} is the chance that a message arrives twice. */
     private Spread(String text, int members, RumourSettings settings, double duplication) {
         this.text = text;
         this.group = new SimulatedGroup<>(
@@ -81,7 +82,7 @@ public final class Spread {
         return spread.play(() -> spread.publish(1, CAKE));
     }
 
-    /** Each push tick causes exactly coolAfter Knowns. A subject that a late Known reheats thus never stops pushing. */
+    /** A push tick causes exactly coolAfter Knowns. So if a late Known makes a subject push again, it never stops. */
     public static Spread lateKnown() {
         RumourSettings settings = RumourSettings.defaults().withCoolAfter(2);
         Spread spread = new Spread("3 members, 1 rumour and a late copy of a Known", 3, settings, 0);

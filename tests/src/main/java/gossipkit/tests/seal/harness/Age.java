@@ -12,7 +12,7 @@ public enum Age {
     OF_THE_LAST_LONG,
     AHEAD_BEYOND_AN_INT;
 
-    /** Returns the age, which is negative if the clock of the message's origin is ahead. */
+    /** Returns the age, which is negative if the clock of the member that sealed the message is ahead. */
     long millis(long maxAgeMillis, long nowMillis) {
         return switch (this) {
             case NONE -> 0;

@@ -6,7 +6,7 @@ import gossipkit.seal.Verdict;
 /**
  * A message that a neighbour has brought to the subject in the lab "seal", as the model records it.
  *
- * @param due the correct verdict; where the rules allow two, the one that the subject has chosen
+ * @param due the correct answer of {@code admit}; where the rules allow two, the one that the subject has chosen
  */
 record Arrival(long atMillis, String from, Sealed message, Verdict due) {
 

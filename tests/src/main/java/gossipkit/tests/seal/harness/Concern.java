@@ -3,9 +3,9 @@ package gossipkit.tests.seal.harness;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The groups of "seal" rules that each have their own history check. A wrong verdict fails only one group. */
+/** The groups of "seal" rules that each have their own history check. A wrong {@code admit} fails only one group. */
 public enum Concern {
-    /** A call throws. */
+    /** A call throws. Each constant has the number of the task that is blamed, here 0 for none, and its rules. */
     ROBUSTNESS(0),
     SEALING(1, "S1", "S2", "S3"),
     SIGNATURES(3, "A5"),
@@ -24,7 +24,6 @@ public enum Concern {
         this.rules = List.of(rules);
     }
 
-    /** The concern that lists the rule; robustness if none does. */
     static Concern ofRule(String rule) {
         return Stream.of(values())
                 .filter(one -> one.rules.contains(rule))

@@ -73,6 +73,7 @@ final class Diagnosis {
         return !scene.sourceOf(last.message()).remark().isEmpty();
     }
 
+    /** The clause for a new message that the subject calls REPLAYED. A message's origin is its stated author. */
     private String ofFalseReplay() {
         Predicate<Arrival> accepted = one -> one.due() == Verdict.ACCEPTED;
         if (changesWithOnly(one -> one.due() != Verdict.FORGED)) {

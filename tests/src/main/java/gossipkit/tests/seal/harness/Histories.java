@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
-/** Supplies the histories that all "seal" checks share, with any settings. The first wrong verdict ends a history. */
+/** Supplies the histories that all "seal" checks share, with any settings. A wrong {@code admit} ends a history. */
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** The number of histories, for {@code tries} of a check. */
@@ -38,7 +38,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the rules S1 to S3, about the messages that the subject seals. */
     public static final String SEALING = "S1";
 
-    /** The lengths of waits, in milliseconds. Replay tokens hold the indexes. New histories shorten the last two. */
+    /** The lengths of waits, in milliseconds. Replay tokens hold the indexes. Random histories cut the last two. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
@@ -219,7 +219,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** Returns a trial under all rules. It is marked as large, so it runs once: a subject has no state to inspect. */
+    /** Wraps a history for a check of all rules. It counts as large, so it runs once: there is no state to inspect. */
     public static Trial trial(List<Move> history) {
         return trial(history, Scene::demandBasics);
     }

@@ -28,10 +28,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Plays a "seal" history on alice, who runs the subject, and stops at the first wrong verdict. */
+/** Plays a "seal" history on alice, who runs the subject, and stops at the first wrong answer of {@code admit}. */
 final class HistoryPlayer {
 
-    /** After this time, waits are capped, so that the nanoseconds since 1970 still fit into a long. */
+    /** After this time, a wait is cut to 2^32 ms, so that the nanoseconds since 1970 still fit into a long. */
     private static final long LATE_MILLIS = 1_000_000_000_000L;
 
     private final List<Move> history;

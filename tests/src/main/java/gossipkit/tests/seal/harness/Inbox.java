@@ -19,7 +19,6 @@ import java.util.TreeMap;
  */
 public final class Inbox {
 
-    /** The fields of a message that mallory can change. */
     public enum Field {
         PAYLOAD,
         NUMBER,
@@ -28,7 +27,7 @@ public final class Inbox {
         SIGNATURE
     }
 
-    /** A message, and where it really comes from. Two are the same only if they are one object. */
+    /** A message, and who really made it. Packets are compared by identity, so equal messages count separately. */
     public static final class Packet {
 
         private final Sealed message;
@@ -63,7 +62,6 @@ public final class Inbox {
         start(Scene.ALICE);
     }
 
-    /** Starts a run whose clocks show a present-day date. */
     public static Inbox withRealDate(SealConfig config) {
         return new Inbox(new Scene(config, List.of(), REAL_TIME_MILLIS));
     }
@@ -160,7 +158,6 @@ public final class Inbox {
         return verdict;
     }
 
-    /** Brings a genuine message, and fails if alice refuses it. */
     public void demandAccepted(String neighbour, Packet packet) {
         Verdict verdict = admit(neighbour, packet);
         String what = "alice says " + verdict + " for " + Tale.name(packet.message, neighbour)
@@ -176,7 +173,6 @@ public final class Inbox {
         Measurement.of(what + ", a second time. Repetitions", repetitions()).demandNone();
     }
 
-    /** Bob brings back a message that alice has sealed. Fails if she accepts it. */
     public void demandOwnMessageRefused() {
         Packet own = seal(Scene.ALICE, "node4 is up");
         bring(Scene.BOB, own);
@@ -184,7 +180,6 @@ public final class Inbox {
                 .demandNone();
     }
 
-    /** Counts the given packets that alice has never accepted. */
     public long missing(List<Packet> packets) {
         return packets.stream().filter(packet -> !accepted.contains(packet)).count();
     }

@@ -3,8 +3,8 @@ package gossipkit.tests.seal.harness;
 /**
  * Who really made a message in the lab "seal", with the texts that a diagram shows about it.
  *
- * @param forged whether the message differs from what its origin sealed
- * @param remark the short text after the verdict, which a narrow diagram must not cut off
+ * @param forged whether the message differs from what its origin (the stated author) sealed
+ * @param remark the short text after the answer of {@code admit}, which a narrow diagram must not cut off
  * @param detail the text after the statement that the origin has not signed the message
  */
 record MessageProvenance(boolean forged, String remark, String detail) {

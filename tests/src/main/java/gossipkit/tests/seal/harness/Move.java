@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public sealed interface Move extends Simplifiable<Move>, OldMove {
 
-    /** The size of the replay window. */
+    /** The replay window: how far a message's number may lie below the highest accepted one of its origin (author). */
     record Window(int size) implements Move {
 
         @Override

@@ -74,7 +74,7 @@ public record Row(String kind, int who, int choice) {
         return new Row("COPY", 0, 0);
     }
 
-    /** Returns the index of an origin or neighbour. An unlisted one has its index in its name. */
+    /** Returns the index of an origin or neighbour. An unlisted one has it as the digits of its name; else 0. */
     private static int numberOf(String party, List<String> listed) {
         return listed.contains(party) ? listed.indexOf(party) : Integer.parseInt("0" + party.replaceAll("\\D", ""));
     }

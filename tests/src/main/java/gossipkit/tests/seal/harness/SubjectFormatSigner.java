@@ -36,6 +36,7 @@ final class SubjectFormatSigner {
         boolean hasOwnFormat = !Signing.RULE.fits(keys, cluster, sample) && isAccepted(sample);
         signing = hasOwnFormat ? Signing.find(keys, cluster, sample) : Signing.RULE;
         numberOffset = sample.number() - PROBE.number();
+        // Signing.find returns RULE if no format fits. The subject can seal only if its numbers follow its start time.
         sealsWithSubject = hasOwnFormat && signing.equals(Signing.RULE) && Math.abs(numberOffset) <= 1;
     }
 

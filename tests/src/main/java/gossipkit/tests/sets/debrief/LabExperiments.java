@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** The debrief of "sets": shows what a lost delta costs, and two invariants that need coordination between replicas. */
+/** The debrief of "sets": shows the cost of a lost delta (one call's change), and two cases that need coordination. */
 public final class LabExperiments implements Experiments {
 
     private static final int ELEMENTS = 200;

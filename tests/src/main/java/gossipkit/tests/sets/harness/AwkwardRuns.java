@@ -50,10 +50,12 @@ final class AwkwardRuns {
         while (steps.size() < length) {
             Action action = draw.of(mix);
             String replica = draw.of(action == Action.MERGE ? replicas : callers);
+            // A Step puts its delta into this mailbox, or its whole state if its flag is true. A merge reads from it.
             int box = draw.below(messageBoxes);
             if (draw.oneIn(25)) {
                 steps.addAll(ConcurrentEdits.any(draw, replicas, elements).steps());
             } else if (action == Action.RESTART_LATER) {
+                // The new process finds its counts at this height, and with manyDots also its add numbers (dots).
                 int height = manyDots ? draw.of(8, 126) : draw.of(126, 254, 1_022, 9_900);
                 steps.add(new Step(action, replica, "", height, manyDots));
             } else {

@@ -19,7 +19,7 @@ public final class Clauses {
         };
     }
 
-    /** Returns the clause that is broken if the dot is wrongly alive, dead or unseen. */
+    /** Returns the clause that is broken if the dot (id of an add) is wrongly alive, dead (removed) or unseen. */
     static String ofDot(String rule, Dot dot, Meaning expected, Meaning found) {
         boolean shouldLive = isAlive(dot, expected);
         boolean shouldBeDead = !shouldLive && expected.dots().containsKey(dot);
@@ -36,7 +36,6 @@ public final class Clauses {
         };
     }
 
-    /** The clause of rule D1 that a delta with the wrong meaning breaks. */
     public static String ofDelta(Meaning expected, Meaning found) {
         boolean complete = hasAll(found.dots(), expected.dots())
                 && hasAll(found.increments(), expected.increments())

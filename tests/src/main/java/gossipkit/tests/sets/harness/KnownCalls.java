@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The calls of a {@link Workload} that a replica or message surely knows of, and those that it may know of. */
+/** The calls of a {@link Workload} that a replica or message surely knows of, and all that it may know of. */
 record KnownCalls(Set<Call> surely, Set<Call> perhaps) {
 
     record Call(int number, Action action, String element) {}
@@ -28,6 +28,7 @@ record KnownCalls(Set<Call> surely, Set<Call> perhaps) {
         return part;
     }
 
+    /** The elements with an add that no remove can have seen. Each removal is what one remove call knew of. */
     Set<String> surelyPresent(List<KnownCalls> removals) {
         Set<Call> kept = new HashSet<>(surely);
         removals.forEach(removal -> kept.removeAll(removal.perhaps));

@@ -11,7 +11,7 @@ final class LargeStates {
 
     private LargeStates() {}
 
-    /** Returns the content of the state that the step merges. Here {@code step.box()} is its size. */
+    /** Returns the state that the step merges: {@code step.box()} replicas, or add ids (dots) up to that number. */
     static Meaning stateOf(Step step) {
         Map<Dot, Optional<String>> dots = new TreeMap<>();
         Map<String, Long> counts = new TreeMap<>();

@@ -8,7 +8,7 @@ import net.jqwik.api.Arbitrary;
 
 /**
  * Generates ordinary use of a few replicas, for the guarantees of "sets". Most workloads have some random steps, and
- * then one race on other elements. Each race is played with whole states, and with deltas alone.
+ * then one race on other elements. Each race is played with whole states, and with deltas (calls' results).
  */
 public final class Workload {
 

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The debrief of "sketch": compares error rates with their formulas, and shows how restarts repeat digest salts. */
+/** The debrief of "sketch": compares error rates with their formulas, and shows how restarts repeat hash salts. */
 public final class LabExperiments implements Experiments {
 
     private static final int ABSENT = 100_000;
@@ -113,6 +113,7 @@ public final class LabExperiments implements Experiments {
         return lines;
     }
 
+    /** Counts the digests (Bloom filters of a member's items) in a row that falsely seem to hold the missing item. */
     private static int roundsHidden(Supplier<Filter> digests, Sketch peer, Set<Bytes> missing) {
         int rounds = 0;
         while (rounds < ROUNDS && peer.lacking(digests.get(), missing).isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Generates the "sketch" histories that test {@code digest} and {@code lacking}. */
+/** Generates histories for {@code digest} (makes a Bloom filter of a set) and {@code lacking} (lists what it lacks). */
 public final class DigestHistories {
 
     public static final int TRIES = 16;
@@ -34,7 +34,7 @@ public final class DigestHistories {
                     draw.number() % 4 == 3 ? next.withShape(SHAPE_FOR_THREE).withSalt(draw.number() / 4) : next);
             script.then(Step.add(script.plainItem()), Step.digest(script.some(3, script::plainItem), 0.1));
             script.then(Step.digest(script.similarPair(draw.number()), 0.001));
-            // Receiving a peer's digest must not make the sketch reuse a salt.
+            // Receiving a peer's digest must not make the sketch reuse a salt (the number mixed into each hash).
             Step peerDigest = Step.lacking(settings, List.of(), List.of());
             Step own = Step.digest(List.of(), 0.1);
             script.then(peerDigest, own, peerDigest, own);

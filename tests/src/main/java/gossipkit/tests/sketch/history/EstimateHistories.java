@@ -40,7 +40,7 @@ public final class EstimateHistories {
         });
     }
 
-    /** For each precision: an empty sketch, a small count, and a count so large that every digit of alpha matters. */
+    /** For each precision: an empty sketch, a small count, and one so large that each digit of E1's alpha matters. */
     public static Arbitrary<List<Step>> everyPrecision() {
         return HistoryBuilder.all("alphas", (script, draw) -> {
             int precision = 4 + draw.number() % RegisterHistories.PRECISIONS;
@@ -53,8 +53,8 @@ public final class EstimateHistories {
     }
 
     /**
-     * Raw estimates around 2.5 times the registers, where rule E2 ends, with no, one or many empty registers. Then
-     * estimates in the range where other HyperLogLog versions correct a bias.
+     * Raw estimates (rule E1) around 2.5 times the number of registers, where the formula for small counts (E2) ends,
+     * with no, one or many empty registers. Then estimates where other HyperLogLog versions correct a bias.
      */
     public static Arbitrary<List<Step>> smallRange() {
         return HistoryBuilder.all("small range", (script, draw) -> {

@@ -85,7 +85,7 @@ final class HistoryBuilder {
         steps.addAll(List.of(more));
     }
 
-    /** Runs {@code episode} until the history has about this length, which decides how often the state is checked. */
+    /** Runs {@code episode} until the history has about this length. {@code Trial} picks its inspections by length. */
     void fillTo(int length, Runnable episode) {
         int end = length + draw.below(4);
         while (steps.size() < end) {
@@ -149,7 +149,7 @@ final class HistoryBuilder {
         return chosen(awkwardNumber(shape.bits()), awkwardNumber(shape.bits() - 1));
     }
 
-    /** Returns an item whose bit positions are those of the other item, shifted by one step. */
+    /** Returns an item with the other item's bit positions, shifted by the distance between two of them. */
     Item nearMiss(Item other, SketchSettings kind) {
         Hash hash = other.chosen().isEmpty()
                 ? Hasher.plain().hash(kind.salt(), other.bytes())
@@ -160,7 +160,7 @@ final class HistoryBuilder {
         return chosen(start, hash.second());
     }
 
-    /** Another item with the same first half of the hash, or with the same hash. */
+    /** An item with the same hash, or the same first half of it. If the other has no chosen hash, returns the other. */
     Item collidingWith(Item other) {
         if (other.chosen().isEmpty()) {
             return other;

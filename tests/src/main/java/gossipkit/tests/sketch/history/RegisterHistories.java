@@ -10,8 +10,8 @@ import java.util.List;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Generates the "sketch" histories that test how {@code add} updates the HyperLogLog registers. Ranks go up to 64 minus
- * the precision; the one higher rank has a check of its own.
+ * Generates the "sketch" histories that test how {@code add} updates the 2^precision HyperLogLog registers. Ranks
+ * (leading zeros of a hash + 1) go up to 64 minus the precision; the one higher rank has a check of its own.
  */
 public final class RegisterHistories {
 

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * Ordinary use of sketches, for the guarantees of the lab "sketch". It compares their answers with the true set, and
- * never inspects their filters and registers. The salt of their settings is below {@link #SALTS}.
+ * never inspects their filters and registers. Their salt, a number mixed into each hash, is below {@link #SALTS}.
  */
 public record Workload(long salt) {
 
@@ -68,7 +68,7 @@ public record Workload(long salt) {
                 .demandNone();
     }
 
-    /** All items are found in their digest, whose shape is not that of the settings, and the sketch loses none. */
+    /** A digest (a Bloom filter of given items, with its own shape) holds all its items, and the sketch loses none. */
     public void demandNoFalseNegativeWithDigest() {
         List<Bytes> items = items("item", SHARED_ITEMS);
         Sketch sketch = Transcript.begin(settings()).sketch("a");

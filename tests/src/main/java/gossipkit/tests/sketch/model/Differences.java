@@ -25,10 +25,7 @@ public final class Differences {
         }
     }
 
-    /**
-     * @param rows further rows of the drawing, each with its label
-     * @param notes lines between the message and the drawing, each after a line break
-     */
+    /** {@code rows} are extra labelled rows to draw. {@code notes} go above them, each line after a line break. */
     static RuleBroken between(
             String rule, String what, Filter expected, Filter found, Map<String, SketchContents> rows, String notes) {
         if (expected == null) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Calls {@code digest} and {@code lacking} on one sketch, and checks rules D1 to D3. The {@link Model} checks D4. */
+/** Checks {@code digest} (makes a set's Bloom filter) and {@code lacking} by rules D1 to D3. {@link Model} has D4. */
 public final class Digests {
 
     /** The most generated items that a digest for {@code lacking} holds, so that a small digest lacks most. */
@@ -39,7 +39,7 @@ public final class Digests {
         this.hasher = hasher;
     }
 
-    /** Adds the digest's salt to {@code earlier}, and returns a failure of rule D2 if it was there already. */
+    /** Adds the digest's salt (the number mixed into its hashes) to {@code earlier}. A repeated salt breaks rule D2. */
     public static Optional<RuleBroken> judgeSalt(Filter digest, List<Long> earlier) {
         if (digest == null) {
             return Optional.of(new RuleBroken("D1.shape", "a digest", "null"));
@@ -85,7 +85,7 @@ public final class Digests {
         }
     }
 
-    /** Asks another sketch, so that the call cannot prepare this one for the digest. */
+    /** The subject's {@code shapeFor}. Asks a second sketch, so that the call cannot prepare the first for a digest. */
     private Shape ownShapeFor(int items, double rate) {
         referee.begins(Task.SIZE.number());
         if (sizingSketch == null) {

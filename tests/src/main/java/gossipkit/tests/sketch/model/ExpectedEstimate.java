@@ -15,7 +15,7 @@ final class ExpectedEstimate {
 
     static final double SMALL_RANGE = 2.5;
 
-    /** Within this distance of 2.5 r, a raw estimate may count as small or not. */
+    /** Within this distance of 2.5 r, a raw estimate (E1's formula) may count as small (rule E2) or not. */
     private static final double BORDER_TOLERANCE = 1e-6;
 
     private static final double RELATIVE_ERROR = 1e-9;
@@ -122,6 +122,7 @@ final class ExpectedEstimate {
         return sketch.estimate();
     }
 
+    /** The correct estimate before rounding, if the range of small counts ends at 2.5 r + {@code borderShift}. */
     private double exact(double borderShift) {
         boolean small = raw <= SMALL_RANGE * r + borderShift && rankCounts[0] > 0;
         return small ? linearCounting() : Math.min(raw, Long.MAX_VALUE);

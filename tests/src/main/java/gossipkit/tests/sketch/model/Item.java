@@ -13,9 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An item that a "sketch" check adds or looks up.
- *
- * @param chosen the hash that the check forces on the item, or empty: a replay token can hold no {@code Optional}
+ * An item that a "sketch" check adds or looks up. {@code chosen} holds the one hash that the check forces on it, or is
+ * empty. It is a list because a replay token can hold no {@code Optional}.
  */
 public record Item(Bytes bytes, List<Hash> chosen) {
 
@@ -44,7 +43,6 @@ public record Item(Bytes bytes, List<Hash> chosen) {
         return new LinkedHashSet<>(items.stream().map(Item::bytes).toList());
     }
 
-    /** Returns a hasher that uses the chosen hashes of the items. */
     public static Hasher hasherOf(Collection<Item> items) {
         Map<Bytes, Hash> hashes = new HashMap<>();
         items.forEach(item -> item.chosen.forEach(hash -> hashes.put(item.bytes, hash)));

@@ -65,8 +65,8 @@ final class MergeArguments {
     }
 
     /**
-     * Raises most registers in turn until the raw estimate is above 2.5 r. The last few fill the gap to the border,
-     * each with one binary digit of it. At most an eighth of the registers may stay 0.
+     * Builds r registers whose raw estimate is just above or below 2.5 r, the border of rule E2. Raises most in turn
+     * until it is above. The last few fill the gap, each with one binary digit. {@code zeros} (at most r / 8) stay 0.
      */
     private static SketchContents border(SketchSettings settings, int zeros, boolean above) {
         byte[] ranks = new byte[1 << settings.precision()];

@@ -109,6 +109,7 @@ final class Model {
         }
     }
 
+    /** Compares {@code filter()} with the expected bits, and blames any difference on the last step's call. */
     void lookAtFilter() {
         Filter found = sketch.filter();
         if (!expected.matches(found)) {
@@ -140,7 +141,7 @@ final class Model {
                 : Optional.empty();
     }
 
-    /** Blames the merge task after a merge, and else {@code ofView}. A wrong add is first retried on a new sketch. */
+    /** Blames MERGE after a merge, else {@code ofView} (FILTER or REGISTERS). Retries a wrong add on a new sketch. */
     private void reportChange(
             Task ofView, Function<SingleItemProbe, Optional<RuleBroken>> examine, Supplier<RuleBroken> difference) {
         Task blamed = lastStep.task() == Task.MERGE ? Task.MERGE : ofView;

@@ -9,8 +9,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Draws rows of filter bits or registers as text, for a failure in the lab "sketch". Long rows show only the parts with
- * marks.
+ * Draws rows of filter bits or registers as text, for a failure in the lab "sketch". Cells form groups under one
+ * number, and groups form parts, each a line wide. Long rows show only the parts with marks (^).
  *
  * <pre>
  * bit       0        8        16

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * One step of a "sketch" history, valid after any others. The factory methods say what each component means.
  *
  * @param settings the settings of the sketch, or of the sketch or digest that the call receives
- * @param asked the items that {@code lacking} is asked about
+ * @param number a count of items or of empty registers, a random seed, or a rank
+ * @param rate a false-positive rate, a share, or items per register
  */
 public record Step(Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate)
         implements Simplifiable<Step> {
@@ -130,7 +131,6 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return new Step(action, settings, List.of(), List.of(), number, rate);
     }
 
-    /** Returns steps to try when shrinking: with fewer items, a lower count, or the usual rate. */
     @Override
     public List<Step> simpler() {
         List<Step> steps = new ArrayList<>();
@@ -214,7 +214,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return Texts.awkward(this);
     }
 
-    /** Stands for {@code simpler()} in a check of release 1.1.0: a step with half as many numbered items. */
+    /** Kept for checks of release 1.1.0; use {@code simpler()}. Halves the generated items of a digest step. */
     @Deprecated(since = "1.2.0")
     public Step halved() {
         return task() == Task.DIGEST ? withNumbers(number / 2, rate) : this;

@@ -64,6 +64,7 @@ public final class Texts {
         return kind(settings.shape(), settings.salt()) + ", precision " + settings.precision();
     }
 
+    /** Formats a filter's kind: its shape and its salt (the number mixed into its hashes), but not its bits. */
     static String kind(Shape shape, long salt) {
         return shape + ", salt " + salt;
     }

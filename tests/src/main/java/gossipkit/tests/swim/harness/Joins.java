@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  */
 public final class Joins {
 
-    /** For up to 12 first runs, if correct code fails one run in 700: 12 x 60^5 / 6! / 700^6. */
+    /** Chance of 6 failed runs, if correct code fails 1 in 700: 12 x 60^5 / 6! / 700^6. 60 = 12 first runs + 6 x 8. */
     public static final double FALSE_ALARM = 1.2e-10;
 
     private static final int FAILED_RUNS_MAX = 5;

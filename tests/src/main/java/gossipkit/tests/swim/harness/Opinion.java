@@ -10,7 +10,6 @@ import java.util.List;
 /** Whether one member of a SWIM cluster (the viewer) believes another to be active: ALIVE or SUSPECT. */
 public record Opinion(int viewer, int about, boolean isActive) {
 
-    /** Each member's current opinion of each other member. */
     public static List<Opinion> all(Cluster cluster) {
         List<Opinion> opinions = new ArrayList<>();
         for (int viewer = 1; viewer <= cluster.size(); viewer++) {

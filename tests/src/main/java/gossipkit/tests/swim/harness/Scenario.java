@@ -64,7 +64,7 @@ public enum Scenario {
         this.script = script;
     }
 
-    /** @throws gossipkit.tests.GuaranteeBroken at the first step of these scenarios that shows that harm */
+    /** @throws gossipkit.tests.GuaranteeBroken as soon as one of the scenarios shows the harm */
     public static void demandNo(Harm harm, Scenario... scenarios) {
         for (Scenario scenario : scenarios) {
             SharedRuns.judge(harm, List.of(scenario, Subject.seed()), () -> {
@@ -93,6 +93,7 @@ public enum Scenario {
     }
 
     private static GossipConfig lowTrafficConfig(int intervalMillis, int timeoutMillis, int multiplier) {
+        // The timeout is 1 ms at first, since it must stay below the interval after each call.
         return CONFIG.withProbeTimeout(Duration.ofMillis(1))
                 .withProbeInterval(Duration.ofMillis(intervalMillis))
                 .withProbeTimeout(Duration.ofMillis(timeoutMillis))

@@ -19,7 +19,7 @@ final class ScenarioScripts {
     /** A member's own probes detect a crash in 23 s: 7 ticks until the Ping, one until the suspicion, and 15 s. */
     private static final int WAIT_SECONDS_MAX = 60;
 
-    /** Longer than a suspicion, than the retention, and than several passes through the probe list. */
+    /** Longer than a suspicion, than dead members are remembered, and than several passes through the probe list. */
     static final int LONG_SECONDS = 22;
 
     /** With one update in each tick, four members need 27 s to pass on what they know of each other. */
@@ -28,7 +28,7 @@ final class ScenarioScripts {
     /** The accuser pings its suspect again within 5 s, so the suspect refutes as soon as it wakes up. */
     private static final int SUSPECTED_SECONDS = 7;
 
-    /** Shorter than the retention: a member that is forgotten would come back as a stranger. */
+    /** Shorter than dead members are remembered: a forgotten member would come back as a stranger. */
     private static final int RETURN_SECONDS = 15;
 
     private static final int QUIET_SECONDS = 4;
@@ -39,6 +39,7 @@ final class ScenarioScripts {
 
     private final WatchedCluster watched;
     private final Cluster cluster;
+    /** The highest node number, and so the cluster's size. Most faults hit this member. */
     private final int last;
 
     /** The members have ticked before they hear of each other, so their probe lists must take newcomers. */

@@ -82,7 +82,7 @@ public final class Tasks {
         return crash.hasReturned() || crash.getCause() instanceof UnsupportedOperationException;
     }
 
-    /** Whether handleTimer has thrown this only because a task after the checked one is not written. */
+    /** Whether the exception from handleTimer is the starter's TODO of a task after task {@code checked}. */
     static boolean isLaterTimer(Throwable thrown, int checked) {
         return Referee.todoOf(thrown).orElse(checked) > checked;
     }

@@ -40,7 +40,7 @@ public final class ViewText {
         return texts;
     }
 
-    /** The address and the time are shown only if they differ from the other side's. */
+    /** Shows the address and the time only if they differ in {@code other}, the entry of the view being compared. */
     private static String text(Member member, Member other) {
         String metadata = member.metadata().isEmpty() ? "" : " " + new TreeMap<>(member.metadata());
         String address = member.address().equals(other.address()) ? "" : " at " + member.address();

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The SWIM cluster of a {@link Scenario}. After each step, it compares the views with who is really running. */
+/** The SWIM cluster of a {@link Scenario}. After each call of a member, it compares its view with who really runs. */
 final class WatchedCluster {
 
     /** A correct solution sends less than a fifth of this in any scenario. */
@@ -201,7 +201,7 @@ final class WatchedCluster {
                 .toList();
     }
 
-    /** What one member believed of another after its last step. */
+    /** What one member believed of another after its last call. */
     Optional<MemberState> belief(int viewer, int about) {
         return Optional.ofNullable(views.getOrDefault(Peer.number(viewer).id(), Map.of())
                         .get(Peer.number(about).id()))

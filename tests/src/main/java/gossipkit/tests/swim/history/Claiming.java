@@ -27,7 +27,7 @@ sealed interface Claiming extends Move {
             return forms;
         }
 
-        /** Lowers all equal incarnations together, since the failure may need them to be equal. */
+        /** For shrinking, lowers all equal incarnations together, since the failure may need them to be equal. */
         @Override
         public List<UnaryOperator<Move>> tamings() {
             UnaryOperator<Move> small = move -> move instanceof Claim claim && claim.incarnation.equals(incarnation)

@@ -116,7 +116,7 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** A burst of PingReqs, each with a different seq. */
+    /** A burst of PingReqs, each with a different seq (sequence number). */
     record PingReqs(int requester, int target, int count) implements Delivery {
 
         @Override
@@ -144,7 +144,7 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** One Gossip with {@code count} ever newer claims about a peer. The member may keep only the last claim. */
+    /** One Gossip with {@code count} ever newer claims about a peer. The member must not keep the older ones. */
     record Renewals(int about, int count) implements Delivery {
         @Override
         public void play(Player player) {
@@ -178,10 +178,8 @@ sealed interface Delivery extends Move {
     }
 
     /**
-     * An Ack for a Ping of the member.
-     *
-     * @param via the peer that brings it
-     * @param back 0 for the last Ping, 1 for the one before it
+     * An Ack for the member's last Ping ({@code back} 0), or the one before it (1), and so on. It comes from the peer
+     * {@code via}. Here {@link Move#TARGET} means the receiver of that Ping.
      */
     record Ack(int via, int back, Flaw flaw) implements Delivery {
 
@@ -214,6 +212,7 @@ sealed interface Delivery extends Move {
 
         @Override
         public List<Move> simpler() {
+            // MAX_VALUE reaches back to the oldest Ping.
             return List.of(new Ack(TARGET, 0, Flaw.NONE), new Ack(TARGET, Integer.MAX_VALUE, Flaw.NONE));
         }
     }

@@ -48,7 +48,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Generates the building blocks of a {@link RandomHistory}. Each episode is a few related moves, such as a probe. */
+/**
+ * Generates the episodes of a {@link RandomHistory}: a few related moves each, such as a probe. TARGET, SELF, REQUESTER
+ * and RELAYED are the roles of {@link Move}, which stand in for a peer's number.
+ */
 record EpisodeGenerator(Draw draw, HistoryChoices choices, Consumer<Move> history) {
 
     /** node101, whose name begins with that of peer {@link Move#CROWD}, node10. */

@@ -32,7 +32,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
 
-    /** A fixed number, so that adding a large history changes no random one. */
+    /** The history that would have EVENTS_MAX episodes. Fixed, so that adding a large history changes no random one. */
     private static final int FULL_LENGTH_INDEX = 285;
 
     @Override
@@ -61,9 +61,8 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     }
 
     /**
-     * Plays a history until the model loses track of the member.
+     * Plays a history until the model loses track of the member. Only the rules of task number {@code task} count.
      *
-     * @param task the number of the task whose rules count
      * @throws gossipkit.tests.RuleBroken for the first rule of the task that is broken
      * @throws ProtocolCrash at a TODO of that task, and if the member cannot even be made
      */

@@ -30,9 +30,8 @@ final class HistorySetup {
         }
     }
 
-    /** Draws a few non-default settings. */
+    /** Draws a few settings. Each is set in one history of so many (the first number), to a value after its name. */
     static List<Move> draw(Draw draw) {
-        // Each setting is changed in one history of so many (the first number), to one of the values after its name.
         return Stream.of(
                         sometimes(draw, 3, Name.INTERVAL_MILLIS, 70, 300, 1_500, 2_750),
                         sometimes(draw, 2, Name.TIMEOUT_PERCENT, 1, 20, 33, 70, 99),

@@ -98,7 +98,7 @@ sealed interface HostCall extends Move {
         }
     }
 
-    /** @param twice whether the list has each seed twice */
+    /** Calls bootstrap with {@code seeds} contact addresses, from peer {@code firstSeed} on, each once or twice. */
     record Bootstrap(int firstSeed, boolean twice, int seeds) implements HostCall {
 
         @Override

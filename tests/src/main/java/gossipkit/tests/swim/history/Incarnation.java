@@ -37,7 +37,7 @@ record Incarnation(boolean relative, long number) {
         return relative ? Math.max(0, held + number) : number;
     }
 
-    /** Shrinking candidates: the near ones, a small one with the same address and metadata, then lower edge cases. */
+    /** Shrinking candidates: {@link #NEAR}, then {@link #small}, then lower edge cases. */
     List<Incarnation> simpler() {
         if (relative) {
             return NEAR.subList(0, Math.max(0, NEAR.indexOf(this)));
@@ -48,6 +48,7 @@ record Incarnation(boolean relative, long number) {
         return Stream.concat(NEAR.stream(), lower).toList();
     }
 
+    /** A low incarnation that gives a peer the same address and metadata: both repeat in a cycle. */
     Incarnation small() {
         return exactly(number % ClaimFactory.CYCLE);
     }

@@ -61,7 +61,7 @@ final class LargeHistories {
 
     private LargeHistories() {}
 
-    /** Peers with awkward names come as seeds, and then as members. */
+    /** Peers with awkward names come as seed addresses for bootstrap, and then as members. */
     private static List<Move> awkwardPeers() {
         int peers = REQUESTER - 2;
         return List.of(
@@ -175,7 +175,7 @@ final class LargeHistories {
                 new Leave());
     }
 
-    /** Large messages drain the queue soon: simple code takes many steps for each update that waits. */
+    /** Probes every peer. Large messages drain the queue soon, since simple code is slow while updates wait. */
     private static List<Move> aWholePass(int peers) {
         return List.of(
                 Name.MAX_PIGGYBACK.is(peers),

@@ -20,10 +20,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Checks in a SWIM history the query methods (rule V1), null arguments (R1), and the queue's memory (G2). */
+/** Checks in a SWIM history the query methods (rule V1), null arguments (R1), and the news queue's memory (G2). */
 final class QueryJudge {
 
-    /** The calls that can get null. Tokens of earlier releases hold the ordinals. */
+    /** The calls that can get null. Replay tokens of earlier releases hold the ordinals. */
     enum NullCall {
         SENDER,
         MESSAGE,

@@ -27,8 +27,8 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Generates a random SWIM history. Each one has its own mix of episodes (see {@link EpisodeGenerator}), so that some
- * histories repeat what is rare in a uniform mix: a second death, a long silence, many relays.
+ * Generates a random SWIM history. Each one has its own mix of episodes (short groups of related moves), so that some
+ * repeat what is rare in a uniform mix: a second death, a long silence, many relays. See {@link EpisodeGenerator}.
  */
 final class RandomHistory {
 
@@ -48,7 +48,7 @@ final class RandomHistory {
         comebacks = new ComebackEpisodes(draw, choices, moves::add);
     }
 
-    /** A history with unusual settings and a mix of its own. */
+    /** A history with unusual settings, and {@code events} episodes drawn with random weights. */
     List<Move> any(int events) {
         moves.addAll(HistorySetup.draw(draw));
         if (!draw.oneIn(8)) {
@@ -65,7 +65,7 @@ final class RandomHistory {
         return moves;
     }
 
-    /** A long history in which the member never leaves. */
+    /** A history of {@code events} episodes drawn with fixed weights, in which the member never leaves. */
     List<Move> longLife(int events) {
         moves.addAll(List.of(Name.RETENTION_TENTHS.is(30), Name.SUSPICION_MULTIPLIER.is(2)));
         mixEpisodes(false);
@@ -73,6 +73,7 @@ final class RandomHistory {
         return moves;
     }
 
+    /** @param leaveAt the index of the episode after which the member leaves; -1 for never */
     private void addEpisodes(int events, int leaveAt) {
         for (int event = 0; event < events; event++) {
             draw.of(mix).run();

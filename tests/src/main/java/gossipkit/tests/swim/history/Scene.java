@@ -45,10 +45,7 @@ public final class Scene {
     private final ScriptedPeers peers;
     private final QueryJudge queries;
 
-    /**
-     * @param member has not been called yet
-     * @param task the number of the task that the scene is about: clauses of later tasks do not count
-     */
+    /** The member must not have been called yet. Clauses of tasks after the number {@code task} do not count. */
     public Scene(SoloMember member, int task, String... rules) {
         this.rules = List.of(rules);
         this.rules.forEach(rule -> NamedRules.report(any -> isModelled(rule, task), rule));
@@ -94,11 +91,7 @@ public final class Scene {
         return new Scene(SoloMember.start(config), task, rules);
     }
 
-    /**
-     * Runs a check that tests only an outcome. If it fails, the model judges the same calls to name the cause.
-     *
-     * @param sameRun plays the calls of the check as a scene
-     */
+    /** Runs a check of an outcome. If it fails, {@code sameRun} plays its calls as a scene, to name the cause. */
     public static void demandExplained(Runnable check, Runnable sameRun) {
         try {
             check.run();

@@ -82,7 +82,7 @@ final class ScriptedPeers {
         lastMessage.run();
     }
 
-    /** No PingReq for another member comes from the member's own address: its answer would have no receiver. */
+    /** Sends a PingReq. One for another member never comes from the member's own address: nobody would get the Ack. */
     void request(Sender from, int about, Seq seq) {
         Peer sender = peer(from);
         Peer target = peer(about);
@@ -118,6 +118,7 @@ final class ScriptedPeers {
         }
     }
 
+    /** Answers a Ping: {@code back} is 0 for the last one. The Ack comes from the peer or role {@code via}. */
     void acknowledge(int back, int via, Flaw flaw) {
         watched.avoidProbeTimeout();
         lastPing(back).ifPresent(ping -> {

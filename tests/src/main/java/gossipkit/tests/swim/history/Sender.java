@@ -8,9 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The peer that sends a message in a SWIM history, given by its number or by a role of {@link Move}.
- *
- * @param elsewhere whether it comes from the peer's other address, and not from the one that the member has for it
+ * The peer that sends a message in a SWIM history, given by its number or by a role of {@link Move}. If
+ * {@code elsewhere}, the message comes from the peer's other address, not from the one in the member's view.
  */
 record Sender(int peer, boolean elsewhere) {
 

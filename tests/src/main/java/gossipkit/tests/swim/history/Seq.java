@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The sequence number of a Ping or PingReq that the member receives in a SWIM history.
- *
- * @param own whether it is the seq of the member's own last Ping; then the number is 0
+ * The sequence number of a Ping or PingReq that the member receives in a SWIM history. If {@code own}, it is the seq of
+ * the member's own last Ping, and {@code number} is an unused 0.
  */
 record Seq(boolean own, long number) {
 
     static final Seq USUAL = exactly(7);
     static final Seq OWN = new Seq(true, 0);
 
-    /** The number of indexes that {@link #choice} is called with. */
+    /** {@link #choice} takes an index below this. Also the highest seq that a report does not call unusual. */
     static final int CHOICES = 20;
 
     private static final List<Seq> ORDINARY = List.of(USUAL, exactly(8), exactly(9));

@@ -9,7 +9,7 @@ record Setting(Name name, int value) implements Move {
     /** A value above this is far from every default. */
     private static final int USUAL_MAX = 50;
 
-    /** What can be set. Tokens of earlier releases hold the ordinals. */
+    /** What can be set. TICK_FIRST and LINE_BREAKS ignore the value. Old replay tokens hold the ordinals. */
     enum Name {
         INTERVAL_MILLIS(""),
         TIMEOUT_PERCENT(""),
@@ -19,7 +19,7 @@ record Setting(Name name, int value) implements Move {
         MAX_PIGGYBACK("maxPiggyback"),
         /** deadRetention in tenths of a period; 0 means one millisecond, and a negative value means a year. */
         RETENTION_TENTHS(""),
-        /** Which of the awkward names the first peer has. */
+        /** Gives the peers awkward names. The value is the index of the first peer's name. */
         NAMES(""),
         /** A tick comes before the timers of its instant. */
         TICK_FIRST(""),

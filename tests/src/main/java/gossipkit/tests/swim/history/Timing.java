@@ -48,7 +48,7 @@ sealed interface Timing extends Move {
         }
     }
 
-    /** Answered ticks, until one has no news. */
+    /** Answered ticks, until one sends no membership update. */
     record Drain(int ticksMax) implements Timing {
 
         @Override
@@ -131,6 +131,7 @@ sealed interface Timing extends Move {
         public void play(Player player) {
             List<String> all = player.watched().firedTimers();
             String fired = all.isEmpty() ? "timer" : all.get(Math.max(0, all.size() - 1 - back));
+            // Cuts the name after its first character that is not a letter: "probe:7" becomes "probe:".
             String word = fired.replaceFirst("(?s)(\\P{Alpha}).*", "$1");
             String running = player.watched().member().timers().nextName().orElse(fired);
             player.watched()

@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 /** Hosts one SWIM member under test: makes its calls, fires its timers on time, and shows each result to the model. */
 final class WatchedMember {
 
-    /** Above this many timers per input, a run that has shown a bug ends early. Correct code needs only two. */
+    /** Above this many timers per tick, message or claim, a run that has shown a bug ends. Correct code needs two. */
     private static final int TIMERS_PER_INPUT = 10;
 
-    /** Limits the final wait, in which a timer that sets itself again would cause many calls. */
+    /** Limits {@link #awaitSuspicions}, in which a timer that sets itself again would cause many calls. */
     private static final int LAST_TIMERS_MAX = 1_000;
 
     private static final Duration LAST_WAIT_MAX = Duration.ofDays(365);
@@ -100,6 +100,7 @@ final class WatchedMember {
         try {
             return member.fire(name);
         } catch (ProtocolCrash crash) {
+            // A stub returns an invalid result, such as null. For DEATH, it may throw UnsupportedOperationException.
             if (task == Tasks.DEATH ? Tasks.looksUnwritten(crash) : crash.hasReturned()) {
                 if (!member.needsTask(task)) {
                     return Actions.NONE;

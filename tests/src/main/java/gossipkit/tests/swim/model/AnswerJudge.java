@@ -147,8 +147,8 @@ final class AnswerJudge {
     }
 
     /**
-     * Looks for classic mistake B: a new own claim that loses against every received claim about the member. An old
-     * claim may come from the queue, and a copy of a received one from a merge, so neither counts as a refutation.
+     * Looks for a refutation whose incarnation is too low to beat any received claim about the member (classic mistake
+     * B). Ignores old claims, which may come from the queue, and copies of received ones, which may come from a merge.
      */
     void judgeRaisedIncarnation(Member before, List<MemberUpdate> claims, Call call) {
         MemberUpdate lowest = claims.stream()

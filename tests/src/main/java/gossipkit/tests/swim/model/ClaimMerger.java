@@ -95,7 +95,7 @@ final class ClaimMerger {
         queue.add(claim);
     }
 
-    /** M6: forgets what a tick has to forget. Returns the claims that are gone. */
+    /** M6: forgets the members that have been DEAD or LEFT for longer than the retention. Returns their claims. */
     List<MemberUpdate> forget(Duration retention, Call tick) {
         List<MemberUpdate> forgotten = view.all().stream()
                 .filter(member -> !ModelledView.isActive(member) && tick.isMoreThan(retention, member.lastUpdate()))
@@ -108,7 +108,7 @@ final class ClaimMerger {
         return forgotten;
     }
 
-    /** M4: the call must report the changes since the last one, in any order. */
+    /** M4: the call must return exactly the MembershipChanges that {@link #adopt} has collected, in any order. */
     void judgeReports(Actions actions, Referee referee) {
         List<MembershipChange> reported = actions.changes();
         if (!reported.equals(unreported)) {

@@ -6,9 +6,9 @@ import gossipkit.tests.swim.harness.Wording;
 import java.util.Locale;
 
 /**
- * The clauses that the SWIM model checks, each with the one task that it is blamed on. So one bug costs one rule of one
- * task, and no task is blamed for a later one. The texts and hints are in lab.yaml: those of {@code P3_ACK_FIELDS} are
- * under {@code P3.ack-fields}.
+ * The clauses that the SWIM model checks, each with the number of the one task that it is blamed on. So one bug costs
+ * one rule of one task, and no task is blamed for a later one. The texts and hints are in lab.yaml: those of
+ * {@code P3_ACK_FIELDS} are under {@code P3.ack-fields}.
  */
 public enum Clause implements OldClauses {
     V1_SORTED_BY_ID(1),
@@ -161,17 +161,14 @@ public enum Clause implements OldClauses {
         this.id = same.id;
     }
 
-    /** The clause's id in lab.yaml. */
     public String id() {
         return id;
     }
 
-    /** The id of its rule. */
     public String rule() {
         return name().substring(0, 2);
     }
 
-    /** The number of the task that is blamed. */
     public int task() {
         return task;
     }

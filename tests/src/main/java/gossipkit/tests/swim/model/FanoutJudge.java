@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Part of the SWIM model: judges who gets Gossip in a tick (rule G3), an announcement (G4) or a refutation (S2). */
+/** Part of the SWIM model: judges who gets Gossip in a tick (rule G3), or when the own claim changes (G4, S2). */
 final class FanoutJudge {
 
     private final GossipConfig config;
@@ -28,7 +28,7 @@ final class FanoutJudge {
         this.referee = referee;
     }
 
-    /** G4: judges the Gossip of {@code updateMetadata} or {@code leave}. */
+    /** G4: judges the Gossip in which {@code updateMetadata} or {@code leave} announces the new own claim. */
     void judgeAnnouncement(SentMessages sends) {
         judgeAnnouncement(sends.take(Gossip.class), config.fanout(), config.fanout(), sends);
     }

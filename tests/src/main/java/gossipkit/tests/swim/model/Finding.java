@@ -4,9 +4,8 @@ import gossipkit.tests.RuleBroken;
 import java.util.stream.Stream;
 
 /**
- * A broken SWIM rule, in the form in which the {@link Model} reports it to checks written for release 1.1.0.
- *
- * @param diverged whether the member is now in another state than the model, so that nothing more can be judged
+ * A broken SWIM rule, in the form in which the {@link Model} reports it to checks written for release 1.1.0. If
+ * {@code diverged}, the member is now in another state than the model, so nothing more can be judged.
  */
 @Deprecated(since = "1.2.0")
 public record Finding(Clause clause, String expected, String found, boolean diverged) {

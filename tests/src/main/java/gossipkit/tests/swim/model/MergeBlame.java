@@ -135,7 +135,7 @@ final class MergeBlame {
                 : Clause.S1_ONE_ABOVE_THE_CLAIM.since(why + " with the next incarnation");
     }
 
-    /** The clause that makes the member ignore the message's claims about itself; empty if none applies. */
+    /** The clause that makes the member ignore the message's claims about the member; empty if none applies. */
     static Optional<Reason> ofIgnored(List<MemberUpdate> claims, Member self) {
         return decisiveClaim(claims, self)
                 .filter(claim -> claim.incarnation() < self.incarnation() || claim.equals(self.toUpdate()))
@@ -145,6 +145,7 @@ final class MergeBlame {
                                 + self.incarnation()));
     }
 
+    /** The greatest claim about the member within the limit of M5. In a tie, one that differs from its own wins. */
     private static Optional<MemberUpdate> decisiveClaim(List<MemberUpdate> claims, Member self) {
         return claims.stream()
                 .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= ClaimMerger.INCARNATION_MAX)

@@ -36,8 +36,8 @@ import org.apiguardian.api.API;
  * The executable rules of SWIM: tracks the state that one member must have, and judges each of its calls. The host must
  * fire each timer when it is due, and tick at most once in a period.
  *
- * <p>Each method takes one call, and tells the referee the bugs of at most one task. A wrong view is reported before
- * wrong messages, since they follow from it.
+ * <p>Each method takes one call, and tells the referee the bugs of at most one task. A wrong view (membership list) is
+ * reported before wrong messages, since they follow from it.
  */
 public final class Model {
 
@@ -266,7 +266,7 @@ public final class Model {
         view.judge(call.view(), blame, referee);
     }
 
-    /** Records the timers and PingReqs of a call. {@code renewed} is true if the call makes a new own claim. */
+    /** Records a call's timers and PingReqs, and returns its messages. {@code renewed}: it makes a new own claim. */
     private SentMessages sends(Call call, boolean renewed) {
         wakeups.add(call);
         probes.noteRequests(call);

@@ -105,12 +105,12 @@ final class ModelledView {
         overdue.put(members.get(id), state);
     }
 
-    /** Keeps the current entry for this call's failure report, even if the model then adopts a wrong one. */
+    /** Saves the current entry for this call's failure report, since the model may next copy the member's wrong one. */
     void pin(MemberId id) {
         pinned.putIfAbsent(id, members.get(id));
     }
 
-    /** Drops the kept entries, once the call has ended without failing the check. */
+    /** Drops the entries that {@link #pin} has saved, once the call has ended without failing the check. */
     void unpin() {
         pinned.clear();
     }
@@ -182,7 +182,7 @@ final class ModelledView {
         }
     }
 
-    /** Compares with what {@code allMembers()} has returned. */
+    /** Reports each difference from {@code found}, the result of {@code allMembers()}, or else a wrong order. */
     void judge(List<Member> found, Function<Difference, Reason> blame, Referee referee) {
         List<Difference> differences = Difference.between(this, found);
         differences.forEach(difference -> difference.blame(blame.apply(difference), this, referee));

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Part of the SWIM model: checks that each queued update is sent often enough, and then retired (rule G2). Whether
- * Syncs count is unspecified, so each update has two counts: one for when it must be retired, one for when it may be.
+ * Part of the SWIM model: checks that each queued update is sent often enough, and then retired: removed from the
+ * queue (rule G2). Whether Syncs count is unspecified, so each update has two counts. It must be retired when
+ * {@code sends} reaches the limit, and may be retired when {@code sendsWithSyncs} does.
  */
 final class NewsQueue {
 
@@ -34,12 +35,13 @@ final class NewsQueue {
         private int sendsWithSyncs;
         private boolean mayBeRetired;
 
-        /** The sends of the claims that it has replaced in the queue. */
+        /** How often the claims that this one has replaced in the queue were sent. */
         private int olderSends;
 
         /** Whether a member that does not restart the count may have retired it. */
         private boolean retirableWithOlder;
 
+        /** Whether it was sent where no rule required it, which shows that it was in the member's queue. */
         private boolean sentByChoice;
         private Optional<ShortTick> passedOver = Optional.empty();
 
@@ -159,6 +161,7 @@ final class NewsQueue {
         return limit + " messages (" + Active.SENDS_PER_SIZE_FACTOR + " x L(n), with n = " + view.clusterSize() + ")";
     }
 
+    /** @param sends 1 if the member must count this copy, 0 if it may */
     private void countCopy(MemberUpdate claim, int sends) {
         Entry entry = entries.get(claim.id());
         if (entry != null && entry.claim.equals(claim)) {

@@ -68,7 +68,7 @@ final class PingJudge {
         }
     }
 
-    /** @param relayed whether the call handles a message */
+    /** @param relayed whether the call handles a message, so that any Ping in it counts as relayed for a PingReq */
     void judgeSeqs(Call call, boolean relayed) {
         for (Ping ping : call.actions().messages(Ping.class)) {
             if (lastSeq.isPresent() && ping.seq() <= lastSeq.getAsLong()) {

@@ -16,7 +16,10 @@ final class Probe {
     final Member target;
     final Instant start;
     boolean timeoutHandled;
+
+    /** Whether the member had no timer for the instant of probeTimeout. */
     boolean missedTimeout;
+
     boolean tickAfterPeriod;
     boolean answered;
     boolean answeredAfterTimeout;
@@ -24,7 +27,9 @@ final class Probe {
     /** Whether an Ack has come that may count or not: at exactly probeTimeout, or after the period. */
     boolean mayBeAnswered;
 
+    /** Whether PingReqs to two or more relays were due at its timeout. */
     boolean owedSeveralRequests;
+
     boolean sawRequest;
 
     /** The last Ack that had its seq or its target, but not both. */
@@ -43,7 +48,6 @@ final class Probe {
                 .isPresent();
     }
 
-    /** The addresses of the members that may be asked to relay it. */
     List<Address> relayCandidatesIn(ModelledView view) {
         return view.activeOthers().stream()
                 .filter(member ->

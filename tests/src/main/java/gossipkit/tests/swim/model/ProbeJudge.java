@@ -151,7 +151,7 @@ final class ProbeJudge {
         return probe.start.plus(config.probeTimeout());
     }
 
-    /** Classic mistake A needs several due relays: with only one, an off-by-one bug would look the same. */
+    /** Classic mistake A (no indirect probe) needs several due relays: with one, an off-by-one bug looks the same. */
     private boolean needsSeveralRelays(Probe probe) {
         return config.indirectProbes() > 1 && probe.relayCandidatesIn(view).size() > 1;
     }
@@ -243,7 +243,7 @@ final class ProbeJudge {
         probes.values().removeIf(probe -> probe.tickAfterPeriod);
     }
 
-    /** Reports a stalled probe. If its timer was on time, the member has probably accepted an invalid Ack. */
+    /** Reports a missing PingReq or suspicion. If the timer was on time, blames an invalid Ack, if one has come. */
     private void reportStalled(Probe probe, Clause otherwise, String expected, Object found) {
         probe.invalidAck
                 .filter(ack -> !probe.missedTimeout)

@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Part of the SWIM model: checks that ticks ping in passes, with one Ping for each member (rule P1). The start of a
- * pass is invisible, so every possible start is tracked. A newcomer may be skipped in the pass in which it joins.
+ * Part of the SWIM model: checks that ticks ping in passes, with one Ping for each member (rule P1). A turn is the
+ * index of a tick's Ping, from 0. The start of a pass is invisible, so every turn at which it may have begun is
+ * tracked. A newcomer may be skipped in the pass in which it joins.
  */
 final class ProbeOrder {
 

@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Part of the SWIM model: judges the Pings that the member relays (rules P7, P8). After leave, that is optional. */
+/** Part of the SWIM model: judges the Pings that the member relays (rules P7, P8). After leave, it need not relay. */
 final class RelayJudge {
 
     /** After this many ticks, two whole periods have passed for a member that counts ticks. */
     private static final int TICKS_MAX = 3;
 
-    /** @param requester where the PingReq came from, and where the view had its sender then */
+    /** @param requester two addresses: first where the PingReq came from, then where the view had its sender */
     private record Relay(PingReq request, List<Address> requester, Instant start, long ticksBefore) {}
 
     private final GossipConfig config;
@@ -53,7 +53,7 @@ final class RelayJudge {
         lastTick = call.now();
     }
 
-    /** The targets of the relayed Pings that a tick might take for failed probes. */
+    /** The targets of the relayed Pings that buggy code might take for its own failed probes in this tick. */
     Set<MemberId> unanswered(Call call) {
         return open.values().stream()
                 .filter(relay -> call.isAtLeast(config.probeTimeout(), relay.start()) && !isExpired(relay))

@@ -26,6 +26,7 @@ final class ScheduledWakeups {
     /** A member may set the same timer thousands of times. Searching a list of those would use up its CPU time. */
     private final NavigableMap<Instant, Set<Wakeup>> byInstant = new TreeMap<>();
 
+    /** The delays of timers that have only set themselves again when they fired: the member polls with them. */
     private final Set<Duration> pollingIntervals = new HashSet<>();
 
     ScheduledWakeups(GossipConfig config) {

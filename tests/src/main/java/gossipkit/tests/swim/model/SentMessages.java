@@ -60,7 +60,7 @@ final class SentMessages {
         return all;
     }
 
-    /** G5: a flood ends the run, because judging each of its messages would use up the time of all checks. */
+    /** G5: very many messages to the same addresses end the run. Judging each would use up the time of all checks. */
     void judgeFlood() {
         if (all.size() > REPEATS_MAX) {
             long receivers = all.stream().map(Send::to).distinct().count();
@@ -125,7 +125,7 @@ final class SentMessages {
         }
     }
 
-    /** T6, T7: a receiver that is not ALIVE must be told so, unless the member's own claim takes the only place. */
+    /** T6, T7: a receiver that is not ALIVE must be told so (the accusation), unless the own claim leaves no room. */
     void demandAccusation(Send send, MemberId receiver, Clause clause) {
         allowAccusation(send, receiver).ifPresent(claim -> {
             List<MemberUpdate> carried = send.message().updates();
@@ -152,8 +152,7 @@ final class SentMessages {
     /**
      * Judges the contents (G1) and receivers (G5) of all messages, and reports those that no rule took.
      *
-     * @param replaced claims that this tick or timer has replaced or forgotten: a message of the same instant may have
-     *     them
+     * @param replaced claims that this tick or timer has replaced or forgotten; its messages may still carry them
      */
     void judgeForm(List<MemberUpdate> replaced) {
         Set<Address> receivers = new HashSet<>();

@@ -34,12 +34,14 @@ final class SuspicionTimers {
         private final Call start;
         private final Instant earliestEnd;
         private final Instant end;
+
+        /** Whether the call that began it has set a timer of exactly its length. */
         private final boolean hasOwnTimer;
 
         /** When it would end if hearing it again had restarted it. */
         private Instant restartedEnd;
 
-        /** @param sizeMax n with the members that died in the same call, which may count or not */
+        /** @param sizeMax the cluster size n with the members that died in the same call, which may count or not */
         Suspicion(Begun begun, int sizeMax, Call start) {
             this.claim = begun.claim();
             this.size = begun.size();

@@ -6,13 +6,13 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import org.apiguardian.api.API;
 
-/** The classic mistakes that the SWIM model can see in a history: A and B. */
+/** The classic mistakes that the SWIM model can see in a history; the lab calls them A and B, in this order. */
 @API(status = INTERNAL)
 public enum Symptom {
     NO_INDIRECT_PROBE,
     LOSING_REFUTATION;
 
-    /** A negative pseudo task number, so that a lesser bug of the real task does not end the search. */
+    /** The task to blame: a negative pseudo number, so that another bug of the real task does not hide the symptom. */
     public int task() {
         return -1 - ordinal();
     }

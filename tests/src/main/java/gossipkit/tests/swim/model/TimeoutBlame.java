@@ -15,9 +15,8 @@ import java.util.Set;
 record TimeoutBlame(GossipConfig config, ModelledView view, ProbeJudge probes, SuspicionTimers suspicions) {
 
     /**
-     * Returns the clause, if any, that a change from ALIVE to SUSPECT or from SUSPECT to DEAD breaks.
-     *
-     * @param relayed the targets of relayed Pings that the call might take for failed probes
+     * Returns the clause, if any, that a step (a change from ALIVE to SUSPECT, or from SUSPECT to DEAD) breaks.
+     * {@code relayed} has the targets of relayed Pings that buggy code might take for its own failed probes.
      */
     Optional<Reason> ofStep(Difference step, Call call, Set<MemberId> relayed) {
         MemberId id = step.id();

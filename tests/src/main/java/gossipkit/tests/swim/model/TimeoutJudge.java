@@ -30,17 +30,17 @@ final class TimeoutJudge {
     }
 
     /**
-     * Copies the call's suspicions and deaths into the model, and reports those that are not allowed now.
+     * Copies the call's suspicions and deaths (its steps) into the model, and reports those that are not allowed now.
      *
      * @param staleTimer whether it is a timer that the member does not wait for
-     * @param relayed the targets of relayed Pings that the call might take for failed probes
-     * @return the claims that they replace
+     * @param relayed the targets of relayed Pings that buggy code might take for its own failed probes
+     * @return the old claims that the steps replace
      */
     List<MemberUpdate> follow(Call call, boolean staleTimer, Set<MemberId> relayed) {
         List<Difference> differences = Difference.between(view, call.view());
         List<Difference> steps = new ArrayList<>(differences);
         steps.removeIf(difference -> !isSuspicionOrDeath(difference));
-        // Deaths first, so that each suspicion sees the same n.
+        // Deaths first, so that each suspicion sees the same cluster size, on which its length depends.
         steps.sort(Comparator.comparing(step -> !step.isFound(MemberState.DEAD)));
         List<MemberUpdate> replaced = new ArrayList<>();
         int sizeBefore = view.clusterSize();

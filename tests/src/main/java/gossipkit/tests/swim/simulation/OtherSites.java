@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a member of a {@link PoolSimulation} believes about other sites, read from its own bridges' metadata. */
+/** What a member of a {@link PoolSimulation} believes about other sites, from the summaries of its own bridges. */
 final class OtherSites {
 
     private final MembershipProtocol fast;
@@ -24,10 +24,10 @@ final class OtherSites {
     private final Set<MemberId> goneBridges = new HashSet<>();
     private final Map<Site, String> lastRead = new HashMap<>();
 
-    /** By the number of the member; null until a summary names it. */
+    /** The states of other sites' members, by member number; null until a {@link SiteSummary} names one. */
     private final MemberState[] believed;
 
-    /** @param fast the member of the fast pool of {@code home} */
+    /** @param fast this process's SWIM member in the cluster (fast pool) of its own site, {@code home} */
     OtherSites(MembershipProtocol fast, Sites sites, Site home) {
         this.fast = fast;
         others = sites.all().stream().filter(site -> !site.equals(home)).toList();

@@ -31,7 +31,7 @@ record PoolAdapter(Sites sites, GossipConfig config, Maker maker) implements Pro
         MemberId id = new MemberId(name);
         int node = Integer.parseInt(name.substring("node".length()));
         Site home = sites.of(node);
-        // In the sandbox, each member gets a copy of its generator. Sharing one would give another run there.
+        // The sandbox copies each member's generator, so a shared one would make runs differ inside and outside it.
         RandomGenerator slowRandom = new SplittableRandom(random.nextLong());
         MembershipProtocol fast = maker.make(MembershipProtocol.class, id, address, config, random, clock);
         Optional<SiteBridge> bridge = Optional.empty();

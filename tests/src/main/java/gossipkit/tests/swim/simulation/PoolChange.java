@@ -5,10 +5,8 @@ import gossipkit.swim.GossipAction.MembershipChange;
 import java.util.Optional;
 
 /**
- * A membership change that a process of a {@link PoolSimulation} learned from outside its own site's pool.
- *
- * @param fromSummary true if the summary of another site says so, false if a bridge's member of the slow pool reported
- *     it
+ * A membership change that a process of a {@link PoolSimulation} learned from outside its own site's pool: from a
+ * {@link SiteSummary} if {@code fromSummary}, and otherwise from the slow pool, the SWIM cluster that links the sites.
  */
 public record PoolChange(MembershipChange change, boolean fromSummary) {
 

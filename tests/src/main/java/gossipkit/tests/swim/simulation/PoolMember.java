@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One process of a {@link PoolSimulation}. It runs a SWIM member in its site's fast pool and, if it is a bridge, a
- * second one in the slow pool between sites. This class keeps their messages and timers apart.
+ * One process of a {@link PoolSimulation}. It runs a SWIM member in its site's cluster (the fast pool). A bridge also
+ * runs one in the cluster between sites (the slow pool). This class keeps their messages and timers apart.
  */
 public final class PoolMember {
 

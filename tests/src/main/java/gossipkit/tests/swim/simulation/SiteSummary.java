@@ -16,10 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The states of one site's members, as a {@link SiteBridge} publishes them in its metadata: {@code 1-3 ALIVE, 4 DEAD at
- * 21500 ms}. A suspect counts as ALIVE, so suspicions stay in their site.
- *
- * @param members the text before the time
- * @param atMillis when the bridge wrote it; of two summaries, the later one holds
+ * 21500 ms}. {@code members} is the text before "at". The time is when the bridge wrote it: of two summaries, the later
+ * one holds. A suspect counts as ALIVE, so suspicions stay in their site.
  */
 record SiteSummary(String members, long atMillis) {
 
@@ -57,7 +55,6 @@ record SiteSummary(String members, long atMillis) {
                 .max(Comparator.comparingLong(SiteSummary::atMillis));
     }
 
-    /** The states of the site's members, by member number. */
     SortedMap<Integer, MemberState> states(Site site) {
         SortedMap<Integer, MemberState> states = new TreeMap<>();
         Matcher range = RANGE.matcher(members);

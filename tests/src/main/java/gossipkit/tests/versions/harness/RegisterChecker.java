@@ -23,10 +23,10 @@ import java.util.Objects;
 record RegisterChecker(Referee referee, String replica, Register register, RegisterState right) {
 
     /**
-     * Checks the result of {@code read}.
+     * Checks the result of {@code read}: its values, and the events (writes and deletes) that its context covers.
      *
-     * @param lastTask the task of the register's last call, which decides the broken rule; null if it was read since
-     * @param restarted whether the register has events from before a restart
+     * @param lastTask the task of the register's last call, which decides the rule; null if nothing is new since a read
+     * @param restarted whether the replica has restarted; then a wrong count of its own events blames task RESTART
      */
     void read(Integer lastTask, boolean restarted) {
         Read read = register.read();

@@ -15,7 +15,7 @@ import net.jqwik.api.Arbitrary;
 
 /**
  * Generates ordinary work of clients at a few replicas, for the guarantees of "versions". Most workloads have random
- * steps, and then one race. The race comes last, so that no later write hides its effect.
+ * steps, and then one race: a fixed script of competing writes. It comes last, so no later write hides its effect.
  */
 public final class Workload {
 
@@ -23,6 +23,7 @@ public final class Workload {
 
     private static final int RANDOM_RUNS = 4 * RACES;
 
+    /** The random workloads, and then the four fixed ones of {@link #generate}. */
     public static final int RUNS = RANDOM_RUNS + 4;
 
     /** Replica b needs a newer state, and then a concurrent one. */
@@ -70,7 +71,7 @@ public final class Workload {
 
     public enum Action {
         READ,
-        /** A client writes a new value, with the context of its last read or answer. */
+        /** A client writes a new value, with the context that its last read, write or delete returned. */
         WRITE,
         /** The state of another replica arrives. */
         MERGE,
@@ -86,9 +87,8 @@ public final class Workload {
     }
 
     /**
-     * One action at a replica. A step is valid after any others, so a failing run can be shrunk.
-     *
-     * @param from the client, or the replica that sends its state
+     * One action at a replica. A step is valid after any others, so a failing run can be shrunk. {@code from} is the
+     * client, or the replica that sends its state; it is empty for RESTART and COMPARE.
      */
     public record Step(Action action, String from, String replica) {}
 

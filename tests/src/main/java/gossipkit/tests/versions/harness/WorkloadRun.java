@@ -61,7 +61,7 @@ public final class WorkloadRun {
         /** The client's writes. Its next write need not replace them: a returned context cannot always cover them. */
         final Set<Write> written = new HashSet<>();
 
-        /** How many events of each replica the client has surely seen. */
+        /** How many events (writes and deletes) of each replica the client has surely seen. */
         final Map<Node, Integer> upTo = new HashMap<>();
     }
 
@@ -126,7 +126,7 @@ public final class WorkloadRun {
         return client;
     }
 
-    /** Records a write or delete. Its answer covers the new event only if the client saw all earlier ones there. */
+    /** Records a write or delete. The returned context covers it only if the client saw all earlier events there. */
     private void afterEvent(Client client, Node node, Context answer, Set<Write> written) {
         perhapsReplaced.addAll(client.surelySeen);
         perhapsReplaced.addAll(client.written);

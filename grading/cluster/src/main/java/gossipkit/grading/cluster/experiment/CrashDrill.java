@@ -32,7 +32,7 @@ public record CrashDrill(String id, String title, Scenario scenario) {
 
     /**
      * The crashes in the largest site: a plain member, one bridge, and both bridges, as far as it has them. In a flat
-     * cluster, the same members crash.
+     * cluster (one cluster over all sites, without bridges), the same members crash.
      */
     static List<CrashDrill> all(SimulatedLab<?> lab, List<Said> options, Sites sites) {
         Site site = Collections.max(sites.all(), Comparator.comparingInt(Site::size));

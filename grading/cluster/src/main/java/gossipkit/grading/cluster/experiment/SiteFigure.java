@@ -45,7 +45,7 @@ public record SiteFigure(
         return collect(OF_EXTRA_CRASH, drill.id() + ".", drill.title(), runs);
     }
 
-    /** Leaves out the figures that no run has. */
+    /** Leaves out the figures that no run has. If only some runs lack one, it counts as infinite (never) in those. */
     private static List<SiteFigure> collect(
             List<Source> sources, String idPrefix, String heading, List<ClusterRun> runs) {
         List<Map<String, Double>> measured =

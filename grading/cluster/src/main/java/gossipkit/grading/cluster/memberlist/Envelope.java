@@ -87,7 +87,7 @@ public record Envelope(String label, Optional<Encryption> encryption) {
     InputStream openReply(InputStream from) throws IOException {
         PushbackInputStream stream = new PushbackInputStream(from);
         int type = readByte(stream);
-        if (type > Type.REFUSAL) {
+        if (type > Type.REFUSAL) { // REFUSAL is the highest type that a message can have.
             throw new Malformed("unknown message type " + type);
         }
         if ((type == Type.ENCRYPTED) != encryption.isPresent()) {

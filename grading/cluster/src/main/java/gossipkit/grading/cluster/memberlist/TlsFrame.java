@@ -14,7 +14,7 @@ import java.util.Optional;
  * The frame that Alertmanager sends over TLS in place of a UDP datagram: a length, and a protobuf message with four
  * fields. It is encoded by hand, because a protobuf library would be larger than all of the kit's cluster code.
  *
- * @param isPacket false for the frame after which the connection is a plain stream
+ * @param isPacket the field "kind": 1 (true) for a datagram, 0 (false) if the connection is a plain stream from here on
  * @param sender where the sender of a packet listens, as {@code host:port}
  */
 public record TlsFrame(boolean isPacket, String sender, Bytes datagram) {

@@ -13,7 +13,7 @@ enum DropReason {
     /** Too much traffic came in at once. {@link #LIMITED_OUT} is the same for outgoing traffic. */
     LIMITED_IN,
     LIMITED_OUT,
-    /** The protocol made a claim about another member that could harm the cluster. */
+    /** A membership update from this node's protocol was not sent, because it could harm the cluster. */
     HELD_BACK,
     /** The user has cut the link. */
     CUT,

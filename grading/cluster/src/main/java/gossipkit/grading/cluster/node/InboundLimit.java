@@ -14,7 +14,7 @@ final class InboundLimit {
     private static final int PEERS_MAX = 1_000;
 
     private final RateLimit total = new RateLimit(PER_SECOND, 2.0 * PER_SECOND, System.nanoTime());
-    /** In access order, so the peer that has been silent longest is first. */
+    /** The {@code true} asks for access order, so the peer that has been silent longest is first. */
     private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true);
 
     synchronized boolean allows(Address peer, long nowNanos) {

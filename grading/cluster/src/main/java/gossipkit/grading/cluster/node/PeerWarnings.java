@@ -27,7 +27,7 @@ final class PeerWarnings {
         this.warnUser = warnUser;
     }
 
-    /** Warns again only if the cause has changed, or an exchange has worked in between. */
+    /** Warns again only if the cause has changed, or an exchange of member lists has worked in between. */
     void exchangeFailed(Address with, Throwable thrown) {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());

@@ -87,7 +87,7 @@ final class TlsLink {
         Socket opened = tls.connect(connection, to);
         connecting.remove(connection);
         connected.add(connection);
-        opened.setSoTimeout(1);
+        opened.setSoTimeout(1); // The read in isOpen() waits only this millisecond.
         return opened;
     }
 

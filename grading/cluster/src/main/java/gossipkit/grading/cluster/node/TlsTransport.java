@@ -40,7 +40,7 @@ final class TlsTransport implements Transport {
     private final ServerSocket server;
     private final BoundedConnections handshakes = new BoundedConnections(HANDSHAKES_MAX);
     private final BoundedConnections members = new BoundedConnections(CONNECTIONS_MAX);
-    private final Map<Address, TlsLink> links = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Address, TlsLink> linksByLastUse = new LinkedHashMap<>(16, 0.75f, true);
 
     /** @throws IOException if the port cannot be bound */
     TlsTransport(Address bind, MutualTls tls, Traffic traffic) throws IOException {
@@ -155,10 +155,11 @@ final class TlsTransport implements Transport {
         if (server.isClosed()) {
             throw new IOException("the node has ended");
         }
-        links.computeIfAbsent(to, first -> new TlsLink(to, tls, traffic))
+        linksByLastUse
+                .computeIfAbsent(to, first -> new TlsLink(to, tls, traffic))
                 .send(new TlsFrame(true, ownAddress.toString(), Bytes.of(datagram)));
-        if (links.size() > CONNECTIONS_MAX) {
-            links.remove(links.keySet().iterator().next()).close();
+        if (linksByLastUse.size() > CONNECTIONS_MAX) {
+            linksByLastUse.remove(linksByLastUse.keySet().iterator().next()).close();
         }
     }
 
@@ -167,6 +168,6 @@ final class TlsTransport implements Transport {
         server.close();
         handshakes.closeAll();
         members.closeAll();
-        links.values().forEach(TlsLink::close);
+        linksByLastUse.values().forEach(TlsLink::close);
     }
 }

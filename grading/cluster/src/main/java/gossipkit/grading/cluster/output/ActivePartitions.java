@@ -13,13 +13,12 @@ import java.util.Map;
  */
 record ActivePartitions(long at, List<List<Integer>> sides) {
 
-    /** @param numbers the number of each member, by name */
-    static List<ActivePartitions> all(List<TraceEvent> events, Map<String, Integer> numbers) {
+    static List<ActivePartitions> all(List<TraceEvent> events, Map<String, Integer> numberByName) {
         List<ActivePartitions> changes = new ArrayList<>();
         List<List<Integer>> sides = new ArrayList<>();
         for (TraceEvent event : events) {
             if (event instanceof Noted noted && noted.isPartition()) {
-                sides.add(sortedNumbers(noted.side(), numbers));
+                sides.add(sortedNumbers(noted.side(), numberByName));
                 changes.add(new ActivePartitions(noted.atMillis(), List.copyOf(sides)));
             } else if (event instanceof Noted noted && noted.isHeal()) {
                 sides.clear();
@@ -29,10 +28,10 @@ record ActivePartitions(long at, List<List<Integer>> sides) {
         return changes;
     }
 
-    private static List<Integer> sortedNumbers(List<String> members, Map<String, Integer> numbers) {
+    private static List<Integer> sortedNumbers(List<String> members, Map<String, Integer> numberByName) {
         return members.stream()
-                .filter(numbers::containsKey)
-                .map(numbers::get)
+                .filter(numberByName::containsKey)
+                .map(numberByName::get)
                 .sorted()
                 .toList();
     }

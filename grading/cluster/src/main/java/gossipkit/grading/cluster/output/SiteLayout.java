@@ -6,7 +6,7 @@ import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.util.List;
 
-/** A simulated data centre (site), as JSON and the animation show it. Bridges link it to other sites, if it has any. */
+/** A simulated data centre (site), as JSON and the animation show it. Its bridges, if any, link it to other sites. */
 record SiteLayout(String name, List<String> members, List<String> bridges) {
 
     static List<SiteLayout> of(Scenario scenario) {

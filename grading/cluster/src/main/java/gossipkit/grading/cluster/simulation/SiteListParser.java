@@ -41,6 +41,7 @@ final class SiteListParser {
             if (nameAndSize.length == 1 && text.contains("=")) {
                 throw new IllegalArgumentException(name + " has no size: give one for every site, or for none");
             }
+            // Without sizes, the first sites each get one of the members that an even split leaves over.
             int size = nameAndSize.length == 2
                     ? Quantities.whole(nameAndSize[1].strip())
                     : (members + parts.length - 1 - sites.size()) / parts.length;

@@ -31,6 +31,7 @@ final class PemFile {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END ", Pattern.DOTALL);
     private static final long BYTES_MAX = 1 << 20;
+    // Two tags of DER, the binary encoding inside a PEM block, and the integer 0 in DER.
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_0 = {2, 1, 0};

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ShadowedMutant {
 
     private final LoadedSubject subject;
-    private Consumer<Difference> listener;
+    private Consumer<Difference> listener; // Null while calls are not compared.
     private boolean halted;
     private long callsOfRun;
     private long callsInAll;
@@ -30,7 +30,7 @@ final class ShadowedMutant {
     record Difference(long number, String member, String call, CallOutcome original, CallOutcome mutant) {}
 
     ShadowedMutant(LoadedSubject mutant, LoadedSubject original) {
-        this.subject = mutant.wrapped((own, part) -> pairedInstances(own, original.instancesOf(part)));
+        this.subject = mutant.wrapped((mutants, part) -> pairedInstances(mutants, original.instancesOf(part)));
     }
 
     /** The wrapped mutant, which the checks must call. */

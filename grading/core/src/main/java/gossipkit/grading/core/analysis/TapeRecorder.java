@@ -89,7 +89,7 @@ final class TapeRecorder implements Suite.Interceptor {
 
     @Override
     public LoadedSubject wrap(LoadedSubject subject) {
-        return subject.wrapped((own, part) -> arguments -> makeRecordedMember(own, part, arguments));
+        return subject.wrapped((instances, part) -> arguments -> makeRecordedMember(instances, part, arguments));
     }
 
     @Override
@@ -149,17 +149,17 @@ final class TapeRecorder implements Suite.Interceptor {
             tape.markUnreplayable();
             return result;
         }
-        return watched(result, type, tape, tape.size());
+        return watchingProxy(result, type, tape, tape.size());
     }
 
-    private static Object watched(Object result, Class<?> type, Tape tape, int callsSoFar) {
+    private static Object watchingProxy(Object result, Class<?> type, Tape tape, int callsSoFar) {
         return Proxy.newProxyInstance(Tape.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
             if (tape.size() != callsSoFar || !READ_ONLY_METHODS.contains(method.getName())) {
                 tape.markUnreplayable();
             }
             Object read = ReflectionSupport.invokeMethod(method, result, values);
             return COLLECTION_VIEWS.contains(method.getReturnType())
-                    ? watched(read, method.getReturnType(), tape, callsSoFar)
+                    ? watchingProxy(read, method.getReturnType(), tape, callsSoFar)
                     : read;
         });
     }

@@ -27,7 +27,6 @@ public record Witness(String check, String method, long calls, Optional<Witness.
      * @param call the last call, with the member that receives it
      * @param answers the original's answer as expected, and the mutant's as found
      * @param diagram the run on the mutant up to that call, as text
-     * @param token the replay token of the run
      */
     public record Run(
             long length, String call, Optional<ValueMismatch> answers, Optional<String> diagram, String token) {}

@@ -33,6 +33,7 @@ final class WitnessSearch {
     private final ShadowedMutant shadow;
     private final SamplePlayer player;
     private final List<Found> found = new ArrayList<>();
+    // The first difference in the latest replay (null if none), its answers, and the recorded calls up to it.
     private ShadowedMutant.Difference difference;
     private ValueMismatch answers;
     private Supplier<Story> story;

@@ -46,17 +46,14 @@ final class ArchiveReader {
         ArrayCache.setDefaultCache(BasicArrayCache.getInstance());
     }
 
-    private final String name;
+    private final String subjectName;
     private final String path;
     private final UnpackLimit limit;
     private final SortedMap<String, byte[]> files = new TreeMap<>();
 
-    /**
-     * @param name the subject's name
-     * @param path where the archive is in the subject; empty if it is the subject
-     */
-    ArchiveReader(String name, String path, UnpackLimit limit) {
-        this.name = name;
+    /** @param path where the archive is in the subject; empty if it is the subject */
+    ArchiveReader(String subjectName, String path, UnpackLimit limit) {
+        this.subjectName = subjectName;
         this.path = path;
         this.limit = limit;
     }
@@ -108,7 +105,7 @@ final class ArchiveReader {
 
     /** Adds one compressed source file, such as {@code Gate.java.gz}. */
     private void addSingleSource(byte[] content) throws UnpackException {
-        String archiveName = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
+        String archiveName = path.isEmpty() ? subjectName : path.substring(path.lastIndexOf('/') + 1);
         String file = archiveName.substring(0, archiveName.lastIndexOf('.'));
         if (!FileKinds.isJava(file)) {
             throw unreadable("is not a zip, jar, 7z or tar archive: hand in a zip");
@@ -129,7 +126,7 @@ final class ArchiveReader {
         }
     }
 
-    /** The library makes an object for each entry before any can be counted. Stored jars add their own entries. */
+    /** The library makes an object for each entry before any can be counted. Jars inside add to this count. */
     private void requireSmallDirectory(byte[] zip) throws UnpackException {
         int entries = 0;
         for (int i = 0; i + 3 < zip.length; i++) {
@@ -143,7 +140,7 @@ final class ArchiveReader {
 
     private void unzip(ZipFile zip, ZipArchiveEntry entry) throws IOException, UnpackException {
         if (entry.getGeneralPurposeBit().usesEncryption()) {
-            throw new PasswordRequiredException(name);
+            throw new PasswordRequiredException(subjectName);
         }
         if (ZIP_METHODS.stream().noneMatch(method -> method.getCode() == entry.getMethod())) {
             throw unreadable(RARE_METHOD);
@@ -224,6 +221,7 @@ final class ArchiveReader {
                 FileKinds.isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
     }
 
+    /** The entry's path with forward slashes, and without any {@code ./} parts. */
     private static String pathOf(ArchiveEntry entry) {
         return entry.getName().replace('\\', '/').replaceAll("(?<=^|/)(\\./)+", "");
     }
@@ -238,6 +236,6 @@ final class ArchiveReader {
     }
 
     private UnpackException unreadable(String problem) {
-        return new UnpackException((path.isEmpty() ? "" : path + " in ") + name + " " + problem);
+        return new UnpackException((path.isEmpty() ? "" : path + " in ") + subjectName + " " + problem);
     }
 }

@@ -39,7 +39,7 @@ public final class FileKinds {
         return !isArchive(file) && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
     }
 
-    /** Whether a file of that name may hold the rows of a test. */
+    /** Whether the file may hold the rows of a test: it ends in csv, tsv, psv, dat, data or txt, or has no ending. */
     public static boolean mayBeData(String path) {
         return path.toLowerCase(Locale.ROOT).matches(".*\\.([ctp]sv|dat|data|txt)|(.*/)?[^./]+");
     }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import org.apache.commons.compress.PasswordRequiredException;
 
 /**
- * Reads the expanded size of the file list at the end of a 7z archive. The library would expand that list to up to 2
- * GB, so {@link ArchiveReader} checks the size first.
+ * Reads the expanded size of the index, the file list at the end of a 7z archive. The library would expand it to up to
+ * 2 GB, so {@link ArchiveReader} checks the size first. A coder is 7z's word for a compression or encryption method.
  */
 final class SevenZipIndex {
 

@@ -43,80 +43,80 @@ public final class UnpackProcess {
     }
 
     /**
-     * Returns the archive's files by path, as {@link ArchiveReader#read} does.
+     * Returns the files by path of an archive of the subject {@code name}, as {@link ArchiveReader#read} does.
      *
-     * @param name the subject's name
      * @param path where the archive is in the subject; empty if it is the subject
      * @throws UnpackException also if it needs too much time or memory
      * @throws IOException if the process cannot be started, or was ended by somebody else
      */
     public static SortedMap<String, byte[]> unpack(String name, String path, byte[] archive, UnpackLimit limit)
             throws IOException, UnpackException {
-        return SHARED.limited(name, path, archive, limit);
+        return SHARED.unpackInChild(name, path, archive, limit);
     }
 
-    synchronized SortedMap<String, byte[]> limited(String name, String path, byte[] archive, UnpackLimit limit)
+    synchronized SortedMap<String, byte[]> unpackInChild(String name, String path, byte[] archive, UnpackLimit limit)
             throws IOException, UnpackException {
         if (limit.timeLeft().isNegative()) {
             throw limit.tooSlow();
         }
-        ChildProcess host = takeOrStartProcess();
-        host.beginBudget(limit.timeLeft());
+        ChildProcess child = takeOrStartProcess();
+        child.beginBudget(limit.timeLeft());
         try {
-            return exchange(host, name, path, archive, limit);
+            return exchange(child, name, path, archive, limit);
         } catch (RuntimeException | Error halfAnswered) {
-            host.close();
+            child.close();
             throw halfAnswered;
         } catch (IOException died) {
-            try (host) {
-                if (!host.wasOverBudget() && !host.ranOutOfMemory()) {
+            try (child) {
+                if (!child.wasOverBudget() && !child.ranOutOfMemory()) {
                     throw died;
                 }
                 limit.spendAllTime();
-                throw host.wasOverBudget() ? limit.tooSlow() : limit.tooMuchMemory();
+                throw child.wasOverBudget() ? limit.tooSlow() : limit.tooMuchMemory();
             }
         } finally {
-            host.answered();
-            limit.spendTime(host.beginBudget(IDLE_CPU_LIMIT));
-            keepWhileIdle(host);
+            child.answered();
+            // Beginning a budget returns the CPU time used so far, which is charged to this archive.
+            limit.spendTime(child.beginBudget(IDLE_CPU_LIMIT));
+            keepWhileIdle(child);
         }
     }
 
     private static SortedMap<String, byte[]> exchange(
-            ChildProcess host, String name, String path, byte[] archive, UnpackLimit limit)
+            ChildProcess child, String name, String path, byte[] archive, UnpackLimit limit)
             throws IOException, UnpackException {
         Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
         request.text(name);
         request.text(path);
         limit.writeTo(request);
         request.i32(archive.length);
-        host.send(request);
-        host.frames().sendBytes(archive);
+        child.send(request);
+        child.frames().sendBytes(archive);
 
-        Decoder answer = host.receive();
+        Decoder answer = child.receive();
         limit.readFrom(answer);
         if (!answer.bool()) {
             throw new UnpackException(answer.text());
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
         while (answer.hasMore()) {
-            files.put(answer.text(), host.frames().receiveBytes(answer.i32()));
+            files.put(answer.text(), child.frames().receiveBytes(answer.i32()));
         }
         return files;
     }
 
     private ChildProcess takeOrStartProcess() throws IOException {
-        ChildProcess host = idle.getAndSet(null);
-        boolean usable = host != null && host.isAlive() && !host.wasOverBudget();
+        ChildProcess child = idle.getAndSet(null);
+        boolean usable = child != null && child.isAlive() && !child.wasOverBudget();
         try {
-            return usable ? host : new ChildProcess(command(), IDLE_CPU_LIMIT, IDLE_CPU_LIMIT, cpuTime);
+            return usable ? child : new ChildProcess(command(), IDLE_CPU_LIMIT, IDLE_CPU_LIMIT, cpuTime);
         } catch (GraderFault cannotStart) {
             throw new IOException(cannotStart);
         }
     }
 
-    private void keepWhileIdle(ChildProcess host) {
-        AtomicReference<ChildProcess> kept = new AtomicReference<>(host);
+    private void keepWhileIdle(ChildProcess child) {
+        AtomicReference<ChildProcess> kept = new AtomicReference<>(child);
         idle = kept;
         AFTER_IDLING.execute(() -> Optional.ofNullable(kept.getAndSet(null)).ifPresent(ChildProcess::close));
     }

@@ -85,19 +85,19 @@ public final class JavaLexer {
         List<String> words = tokens.stream().map(Token::text).toList();
         StringBuilder edited = new StringBuilder();
         int copied = 0;
-        int first = -1;
+        int keywordAt = -1;
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).equals(keyword)) {
-                first = i;
-            } else if (first >= 0 && words.get(i).equals(";")) {
-                int nameStart = first + (words.get(first + 1).equals("static") ? 2 : 1);
+                keywordAt = i;
+            } else if (keywordAt >= 0 && words.get(i).equals(";")) {
+                int nameStart = keywordAt + (words.get(keywordAt + 1).equals("static") ? 2 : 1);
                 if (name.test(String.join("", words.subList(nameStart, i)))) {
-                    int start = tokens.get(first).start();
+                    int start = tokens.get(keywordAt).start();
                     edited.append(text, copied, start).append(replacement);
                     copied = tokens.get(i).end();
                     edited.append(text.substring(start, copied).replaceAll("[^\r\n]+", ""));
                 }
-                first = -1;
+                keywordAt = -1;
             }
         }
         return edited + text.substring(copied);

@@ -22,7 +22,7 @@ public final class Legible {
 
     private static final Pattern NOT_ASCII = Pattern.compile("[^\\x20-\\x7e]");
 
-    /** A space that begins or ends a value. One that follows punctuation separates values. */
+    /** A space at the start or end of a value, where it is easy to miss. One space after , : ; or > only separates. */
     private static final Pattern OUTER_SPACE =
             Pattern.compile("^ |(?<![,:;>]) (?=[ ,:;)\\]}]|$)|(?<=[,:;>] |[(\\[{]) ");
 

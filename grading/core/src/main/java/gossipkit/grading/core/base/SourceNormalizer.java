@@ -38,7 +38,7 @@ public final class SourceNormalizer {
     /** The files that can affect a grade, each in its normalised form. The keys are their paths in a jar. */
     public static SortedMap<String, String> of(Map<String, byte[]> files) {
         SortedMap<String, String> code = new TreeMap<>();
-        // For each optional file: a source counts as using it if the source contains all of these words.
+        // For each optional file: a source uses it if it has all these words (package and class, or else extension).
         Map<String, List<String>> wordsThatUse = new TreeMap<>();
         files.forEach((path, content) -> {
             Matcher optional = OPTIONAL.matcher(path);

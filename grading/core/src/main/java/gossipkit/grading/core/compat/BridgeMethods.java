@@ -88,7 +88,7 @@ final class BridgeMethods {
     private Optional<Method> target(ClassNode stub, MethodNode wanted) {
         try {
             MethodType type = MethodType.fromMethodDescriptorString(wanted.desc, loader);
-            List<Executable> named = members(loader.loadClass(stub.name.replace('/', '.')))
+            List<Executable> named = executablesOf(loader.loadClass(stub.name.replace('/', '.')))
                     .filter(one -> asAsmMethod(one).getName().equals(wanted.name))
                     .filter(one -> Modifier.isStatic(one.getModifiers()) == Modifier.isStatic(wanted.access))
                     .filter(one -> !Modifier.isPrivate(one.getModifiers()))
@@ -108,7 +108,7 @@ final class BridgeMethods {
         }
     }
 
-    private static Stream<Executable> members(Class<?> type) {
+    private static Stream<Executable> executablesOf(Class<?> type) {
         Stream<Executable[]> declared = Stream.<Class<?>>iterate(
                         type, one -> one != null && one.getClassLoader() instanceof TestLoader, Class::getSuperclass)
                 .map(Class::getDeclaredMethods);
@@ -123,10 +123,10 @@ final class BridgeMethods {
     }
 
     /** Only the submission's own code is a target: a bridge to an inherited JDK method would bypass the gate. */
-    private static boolean fits(MethodType wanted, Executable found, boolean isOtherOverload) {
+    private static boolean fits(MethodType wanted, Executable found, boolean isOtherMethodOfStub) {
         Class<?>[] parameters = found.getParameterTypes();
         Class<?> result = found instanceof java.lang.reflect.Method method ? method.getReturnType() : void.class;
-        return !isOtherOverload
+        return !isOtherMethodOfStub
                 && found.getDeclaringClass().getClassLoader() instanceof TestLoader
                 && parameters.length == wanted.parameterCount()
                 && IntStream.range(0, parameters.length).allMatch(i -> converts(wanted.parameterType(i), parameters[i]))

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Reads a lab that release 1.2.0 or 1.3.0 imported, and converts it to today's project layout. Those releases moved all
  * classes into the kit's packages, and put stubs beside the tests. The conversion drops the stubs, and moves the rest
- * into one package.
+ * into one package. A stub is a reference class without code.
  */
 public final class LegacyImportReader {
 
@@ -81,15 +81,13 @@ public final class LegacyImportReader {
         sourcesIn(solution)
                 .keySet()
                 .forEach(file -> sources.addReference(PathOrder.nameIn(root.resolve(solution), file), file));
-        api.forEach((file, text) -> sources.addSource(Folder.GIVEN, false, file, text));
+        api.forEach((file, text) -> sources.addSource(Folder.GIVEN, /* hidden= */ false, file, text));
         addTests(sources, outline);
         addResources(sources);
         return sources;
     }
 
-    /**
-     * The outline that 1.2.0 and 1.3.0 implied. Its flags are: converted, assertions, includeDisabled, isolateTests.
-     */
+    /** The outline that 1.2.0 and 1.3.0 implied. Its flags: converted, assertions, includeDisabled, isolateTests. */
     private ProjectOutline outline(Collection<String> api) {
         String target = imported.find("runsIn")
                 .map(CardNode::text)
@@ -116,12 +114,12 @@ public final class LegacyImportReader {
      * in a package, because Java cannot import the members of a class in the default package.
      */
     private boolean dependsOnFullNames() {
-        Pattern nameInText = Pattern.compile("\"(class )?(" + anyType() + ")[#$@:]");
+        Pattern nameInText = Pattern.compile("\"(class )?(" + typesRegex() + ")[#$@:]");
         return exercise.find("implements").isEmpty()
                 && tests.values().stream().anyMatch(FINDS_BY_NAME.asPredicate().or(nameInText.asPredicate()));
     }
 
-    private String anyType() {
+    private String typesRegex() {
         return tests.values().stream()
                 .flatMap(text -> SourceOutline.of(text).types().stream())
                 .map(Pattern::quote)
@@ -138,7 +136,7 @@ public final class LegacyImportReader {
                 hidden.add(file);
             } else if (!classes.contains(name)) {
                 Folder role = imported.texts("given").contains(name) ? Folder.GIVEN : Folder.TESTS;
-                sources.addSource(role, false, file, relocation.move(withNamesInStrings(text, outline)));
+                sources.addSource(role, /* hidden= */ false, file, relocation.move(withNamesInStrings(text, outline)));
             }
         });
         sources.withHiddenChecks(lab, hidden);
@@ -149,7 +147,7 @@ public final class LegacyImportReader {
         String moved = text;
         for (String old : outline.otherPackages()) {
             moved = moved.replaceAll(
-                    "\"" + Pattern.quote(old) + "\\.(" + anyType() + ")(?=[\"#$])",
+                    "\"" + Pattern.quote(old) + "\\.(" + typesRegex() + ")(?=[\"#$])",
                     "\"" + ClassFiles.qualified(outline.mainPackage(), "$1"));
         }
         return moved;

@@ -69,7 +69,7 @@ public final class OldLinking implements Rerun {
         }));
         try {
             CompiledSubject compiled = ReferenceCompiler.against(stubs, subject);
-            Collection<byte[]> tests = compiled.checks().of(true).files().values();
+            Collection<byte[]> tests = compiled.checks().of(true).files().values(); // Including the hidden ones.
             SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
             stubs.forEach(
                     (name, stub) -> classes.put(name, bridges.addTo(classes.get(name), ClassFiles.parse(stub), tests)));
@@ -83,10 +83,10 @@ public final class OldLinking implements Rerun {
     }
 
     /** A further overload counts as a difference, since it can make a call ambiguous. */
-    private static boolean isSame(ClassNode stub, ClassNode own) {
-        own.methods.removeIf(method -> stub.methods.stream().noneMatch(known -> known.name.equals(method.name)));
-        own.fields.removeIf(field -> stub.fields.stream().noneMatch(known -> known.name.equals(field.name)));
-        return declarations(stub).equals(declarations(own));
+    private static boolean isSame(ClassNode stub, ClassNode submitted) {
+        submitted.methods.removeIf(method -> stub.methods.stream().noneMatch(known -> known.name.equals(method.name)));
+        submitted.fields.removeIf(field -> stub.fields.stream().noneMatch(known -> known.name.equals(field.name)));
+        return declarations(stub).equals(declarations(submitted));
     }
 
     private static Set<List<Object>> declarations(ClassNode type) {
@@ -103,10 +103,10 @@ public final class OldLinking implements Rerun {
 
     /** Gives the stub the submission's fields. javac inlines constants, so a test would see the reference's values. */
     private static void copyFields(CompiledSubject subject, ClassNode stub) {
-        List<FieldNode> own = fields(stub.name, subject, new HashSet<>()).toList();
+        List<FieldNode> submittedFields = fields(stub.name, subject, new HashSet<>()).toList();
         List<FieldNode> kept = new ArrayList<>();
         for (FieldNode wanted : stub.fields) {
-            own.stream()
+            submittedFields.stream()
                     .filter(field -> field.name.equals(wanted.name))
                     .findFirst()
                     .ifPresent(field -> {

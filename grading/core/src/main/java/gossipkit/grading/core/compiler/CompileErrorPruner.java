@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 
 /**
  * Cuts the smallest part around each compile error out of test sources, so that the other tests can run. A broken
- * method body becomes a trap, which throws when reached. Any other broken member, or else the whole file, is removed.
- * Lines keep their numbers.
+ * method body becomes a trap, which throws when reached. Any other broken class member, or else the whole file, is
+ * removed. Lines keep their numbers.
  */
 public final class CompileErrorPruner {
 
@@ -35,22 +35,21 @@ public final class CompileErrorPruner {
     private static final Span WHOLE_FILE = new Span(0, Integer.MAX_VALUE);
 
     private final SortedMap<String, String> files;
-    private final boolean ofChecks;
+    private final boolean forChecks;
     private final String throwTrap;
     private final Function<Located, String> reasons;
     private final List<UngradedCode> leftOut = new ArrayList<>();
     private final SortedMap<String, String> removed = new TreeMap<>();
     private int rounds;
 
-    private CompileErrorPruner(SortedMap<String, String> files, boolean ofChecks, Function<Located, String> reasons) {
+    private CompileErrorPruner(SortedMap<String, String> files, boolean forChecks, Function<Located, String> reasons) {
         this.files = new TreeMap<>(files);
-        this.ofChecks = ofChecks;
+        this.forChecks = forChecks;
         this.throwTrap = "throw "
-                + (ofChecks ? NotCompiled.class.getName() + ".reached(\"" : Trap.class.getName() + ".notCompiled(\"");
+                + (forChecks ? NotCompiled.class.getName() + ".reached(\"" : Trap.class.getName() + ".notCompiled(\"");
         this.reasons = reasons;
     }
 
-    /** For a learner's own tests. */
     static CompileErrorPruner ofOwnTests(SortedMap<String, String> files, Function<Located, String> reasons) {
         return new CompileErrorPruner(files, false, reasons);
     }
@@ -98,35 +97,35 @@ public final class CompileErrorPruner {
         Map<String, List<Located>> byFile = errors.stream()
                 .filter(error -> files.containsKey(error.source().fileName()))
                 .collect(Collectors.groupingBy(error -> error.source().fileName(), TreeMap::new, Collectors.toList()));
-        Map<String, String> earlier = new HashMap<>();
-        if (ofChecks) {
-            removed.forEach((name, reason) -> earlier.putIfAbsent(ClassFiles.simpleName(name), reason));
+        Map<String, String> removalReasons = new HashMap<>();
+        if (forChecks) {
+            removed.forEach((name, reason) -> removalReasons.putIfAbsent(ClassFiles.simpleName(name), reason));
         }
-        byFile.values().forEach(ofFile -> cut(ofFile, error -> reason(error, earlier)));
+        byFile.values().forEach(ofFile -> cutInFile(ofFile, error -> reason(error, removalReasons)));
         return !byFile.isEmpty();
     }
 
     /** If the error is the use of a member that an earlier round removed, returns the reason for that removal. */
-    private String reason(Located error, Map<String, String> earlier) {
+    private String reason(Located error, Map<String, String> removalReasons) {
         String reason = error.unknownName()
-                .map(earlier::get)
+                .map(removalReasons::get)
                 .orElseGet(() -> reasons.apply(error))
                 .replaceAll("\\p{Cntrl}", " ");
         return reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX));
     }
 
-    private void cut(List<Located> errors, Function<Located, String> reason) {
+    private void cutInFile(List<Located> errors, Function<Located, String> reason) {
         SourceText file = errors.get(0).source();
         SourceMembers members = new SourceMembers(file);
         StringBuilder text = new StringBuilder(file.getCharContent(true));
-        List<Located> left = ofChecks ? errors : blankUnknownAnnotations(text, errors, members);
+        List<Located> left = forChecks ? errors : blankUnknownAnnotations(text, errors, members);
         // Cut from the end, so that the positions of earlier members stay valid.
         SortedMap<Member, Located> broken = new TreeMap<>(
                 Comparator.comparingInt((Member member) -> member.span().start())
                         .reversed());
         for (Located error : left) {
             Optional<Member> member = members.around(error.position())
-                    .filter(one -> !ofChecks
+                    .filter(one -> !forChecks
                             || !one.isImplicit()
                             || trappableBody(error, one, text).isPresent())
                     .reduce((outer, inner) -> inner);
@@ -138,7 +137,7 @@ public final class CompileErrorPruner {
         }
         broken.forEach((member, error) -> {
             if (broken.keySet().stream().noneMatch(outer -> encloses(outer, member))) {
-                cut(text, member, error, reason.apply(error), members);
+                cutMember(text, member, error, reason.apply(error), members);
             }
         });
         files.put(file.fileName(), text.toString());
@@ -176,7 +175,7 @@ public final class CompileErrorPruner {
                 .filter(span -> !text.substring(span.start(), span.end()).contains(throwTrap));
     }
 
-    private void cut(StringBuilder text, Member member, Located error, String reason, SourceMembers members) {
+    private void cutMember(StringBuilder text, Member member, Located error, String reason, SourceMembers members) {
         Optional<Span> body = trappableBody(error, member, text);
         Span span = body.orElse(member.span());
         String before = new Span(span.start(), error.position()).lineEndsIn(text);

@@ -39,7 +39,6 @@ public interface LabKind {
         return DefaultPackage.move(lab(), files).files();
     }
 
-    /** The notes that tell the learner what {@link #moved} has changed. */
     default List<String> remarksOnMove(SortedMap<String, String> files) {
         return DefaultPackage.move(lab(), files).remarks();
     }
@@ -97,7 +96,7 @@ public interface LabKind {
     /** Compiles a subject without the gate, and writes javac's errors to {@code messages}. */
     CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable;
 
-    /** Only finds out whether the subject's own files compile. */
+    /** Like {@link #compile}, but only finds out whether the subject's own files compile, and returns nothing. */
     default void compileAlone(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
         compile(javac, sources, messages);
     }

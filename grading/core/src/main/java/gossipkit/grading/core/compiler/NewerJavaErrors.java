@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 /** Recognises compile errors that come from using a newer Java than the lab's, even if this JDK lacks that release. */
 final class NewerJavaErrors {
+    /** Matches the details of "cannot find symbol". Group 1 is the name, and group 2 is the type that lacks it. */
     private static final Pattern MISSING_SYMBOL = Pattern.compile(
             "symbol:\\s+\\w+ (?:<.*?>)?(\\w+).*(?:\\s+location: (?:variable \\S+ of type|\\w+) ([\\w.]+))?");
 
@@ -32,7 +33,7 @@ final class NewerJavaErrors {
      * @param message as javac writes it in English
      * @param line the line of source with the error
      */
-    static Optional<String> causeOf(String message, String line, JavaRelease ofLab) {
+    static Optional<String> causeOf(String message, String line, JavaRelease labRelease) {
         // A newer javac takes one closing brace too many for a compact source file.
         if (message.matches("(?s)(unnamed classes|implicitly declared classes|compact source).*")) {
             return Optional.of("this file has a method or field outside any class: check the braces");
@@ -43,10 +44,10 @@ final class NewerJavaErrors {
         String error = (shortMessage + " SOURCE " + line).replaceAll("\\s+", " ");
         for (Construct known : NEWER_CONSTRUCTS) {
             Matcher found = known.error().matcher(error);
-            if (known.release() > ofLab.number() && found.find()) {
+            if (known.release() > labRelease.number() && found.find()) {
                 String name = known.name().equals("$1") ? found.group(1) : known.name();
                 return Optional.of(
-                        name + " needs Java " + known.release() + ", but the kit compiles Java " + ofLab.number());
+                        name + " needs Java " + known.release() + ", but the kit compiles Java " + labRelease.number());
             }
         }
         return PREVIEW.matcher(error).find()

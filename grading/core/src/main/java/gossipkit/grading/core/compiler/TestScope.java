@@ -26,7 +26,6 @@ public interface TestScope {
         return lab().exercise().type().getSimpleName();
     }
 
-    /** Whether a library of the lab has a type of that name. */
     default boolean isOfLibrary(String type) {
         return false;
     }

@@ -57,11 +57,12 @@ public final class TrustedCompiler {
         SortedMap<String, String> files = new TreeMap<>();
         for (int i = 0; i < group.size(); i++) {
             String folder = i + "/" + group.get(i).name() + "/";
-            String own = packageOf(i);
+            String ownPackage = packageOf(i);
             group.get(i)
                     .files()
                     .forEach((file, text) -> files.put(
-                            folder + file, text.replaceAll("gossipkit\\.(solution|exercise)\\." + lab + "\\b", own)));
+                            folder + file,
+                            text.replaceAll("gossipkit\\.(solution|exercise)\\." + lab + "\\b", ownPackage)));
         }
         SortedMap<String, byte[]> classes = compile(new SubjectSources("an implementation of the kit", lab, files));
         List<CompiledSubject> compiled = new ArrayList<>();

@@ -27,8 +27,8 @@ final class UnrelatedTestFinder {
     /** A member of a class, or the declaration of a top-level class without its members. */
     private record Code(SourceText file, Member member) {}
 
-    private final Map<Code, Set<String>> words = new HashMap<>();
-    private final Map<String, List<Code>> byName = new HashMap<>();
+    private final Map<Code, Set<String>> wordsByCode = new HashMap<>();
+    private final Map<String, List<Code>> reachedBy = new HashMap<>();
     private final Set<Code> mentioningLabClasses = new HashSet<>();
     private final Map<SourceText, List<Integer>> lineEnds = new HashMap<>();
 
@@ -71,15 +71,15 @@ final class UnrelatedTestFinder {
                 .collect(Collectors.toSet());
         for (Member member : members) {
             Code code = new Code(file, member);
-            words.put(
+            wordsByCode.put(
                     code,
                     JavaLexer.words(List.of(
                             text.substring(member.span().start(), member.span().end()))));
-            if (!Collections.disjoint(namesOfLab, words.get(code))) {
+            if (!Collections.disjoint(namesOfLab, wordsByCode.get(code))) {
                 mentioningLabClasses.add(code);
             }
             namesLeadingTo(code, fields)
-                    .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>())
+                    .forEach(name -> reachedBy.computeIfAbsent(name, first -> new ArrayList<>())
                             .add(code));
         }
     }
@@ -93,7 +93,7 @@ final class UnrelatedTestFinder {
             return Stream.of(ClassFiles.simpleName(name));
         }
         return Stream.concat(
-                words.get(code).stream().filter(fields::contains),
+                wordsByCode.get(code).stream().filter(fields::contains),
                 Stream.of(ClassFiles.simpleName(name), ClassFiles.simpleName(ClassFiles.packageName(name))));
     }
 
@@ -102,16 +102,16 @@ final class UnrelatedTestFinder {
      * no test uses the lab's classes: then the report must say what is wrong with them.
      */
     List<String> testsAndPlaces() {
-        Set<Code> usingLab = GraphSearch.leadingTo(mentioningLabClasses, words.keySet(), this::referencedFrom);
+        Set<Code> usingLab = GraphSearch.leadingTo(mentioningLabClasses, wordsByCode.keySet(), this::referencedFrom);
         // The key is true for the tests that use the lab, and false for the unrelated ones.
-        Map<Boolean, List<Code>> tests = words.keySet().stream()
+        Map<Boolean, List<Code>> tests = wordsByCode.keySet().stream()
                 .filter(code -> code.member().test().isPresent())
                 .collect(Collectors.partitioningBy(usingLab::contains));
         Set<SourceText> whollyUnrelatedFiles =
                 tests.get(false).stream().map(Code::file).collect(Collectors.toSet());
         tests.get(true).forEach(test -> whollyUnrelatedFiles.remove(test.file()));
         Set<Code> unrelated = GraphSearch.from(tests.get(false), this::referencedFrom);
-        words.keySet().stream()
+        wordsByCode.keySet().stream()
                 .filter(code -> whollyUnrelatedFiles.contains(code.file()))
                 .forEach(unrelated::add);
 
@@ -123,8 +123,8 @@ final class UnrelatedTestFinder {
     }
 
     private List<Code> referencedFrom(Code code) {
-        return words.get(code).stream()
-                .flatMap(word -> byName.getOrDefault(word, List.of()).stream())
+        return wordsByCode.get(code).stream()
+                .flatMap(word -> reachedBy.getOrDefault(word, List.of()).stream())
                 .toList();
     }
 
@@ -138,6 +138,7 @@ final class UnrelatedTestFinder {
     }
 
     private int lineOf(Code code, int position) {
+        // For a position that is no line end, the search returns -(earlier line ends + 1): the negated line number.
         return Math.abs(Collections.binarySearch(lineEnds.get(code.file()), position));
     }
 }

@@ -87,7 +87,7 @@ public final class UnusedImports {
                 + " was ignored. It does not compile in the grader, and the code does not need it: delete it");
     }
 
-    /** Replaces the errors of the first attempt with those of the last, if the removed imports cannot be their cause. */
+    /** Overwrites the first javac run's errors with the last run's, unless removing an import may have caused one. */
     public void correct(CompilerMessages first, CompilerMessages last) {
         boolean mayBeUsed = last.located().stream()
                 .flatMap(error -> error.unknownName().stream())

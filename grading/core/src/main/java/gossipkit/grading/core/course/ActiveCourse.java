@@ -18,7 +18,8 @@ public final class ActiveCourse {
     public static final String SETTINGS = "gossipkit/course.yaml";
 
     static final String INDEX = "META-INF/gossipkit/course.properties";
-    // The keys of the index, and the prefixes of keys that end with the name of a lab.
+    // The index lists the paths and hashes that CourseBuild has made for the course.
+    // These are its keys, and the prefixes of keys that end with the name of a lab.
     static final String FOLDER = "folder";
     static final String VOCABULARIES = "vocabularies";
     static final String CHECKS = "checks";
@@ -30,7 +31,7 @@ public final class ActiveCourse {
 
     private ActiveCourse() {}
 
-    /** The folder that the user has named. */
+    /** The course folder that the user has named; empty in a handout. */
     public static Optional<CourseFolder> folder() {
         return path(FOLDER).map(CourseFolder::new);
     }

@@ -42,6 +42,7 @@ public final class CourseBuild {
 
     private final CourseFolder course;
     private final Path cache;
+    /** The paths and hashes that {@link ActiveCourse} reads back from the settings jar. */
     private final Properties index = new Properties();
 
     private CourseBuild(CourseFolder course, Path cache) {
@@ -49,13 +50,7 @@ public final class CourseBuild {
         this.cache = cache;
     }
 
-    /**
-     * The facts about the kit that are needed to compile a course.
-     *
-     * @param classPath without any course
-     * @param labs the names of its labs
-     * @param hash changes whenever the kit's classes change
-     */
+    /** What a course is compiled against. {@code classPath} has no course; {@code hash} covers the kit's classes. */
     public record Kit(List<Path> classPath, List<String> labs, String hash) {}
 
     /**
@@ -92,7 +87,6 @@ public final class CourseBuild {
         }
     }
 
-    /** Whether an entry of a class path is a jar that was built from a course. */
     public static boolean isJarOfACourse(Path entry) {
         return String.valueOf(entry.getFileName())
                 .matches("[0-9a-f]{" + HASH_DIGITS + "}-(exercise|tests|course|project)\\.jar");
@@ -129,7 +123,7 @@ public final class CourseBuild {
         for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
             jars.add(importedLabJar(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
         }
-        jars.add(settingsJar(index(sources, vocabularies, checks), TextFile.read(course.settings())));
+        jars.add(settingsJar(completeIndex(sources, vocabularies, checks), TextFile.read(course.settings())));
         return jars;
     }
 
@@ -138,9 +132,9 @@ public final class CourseBuild {
         Set<String> paths = new TreeSet<>(compiled);
         paths.removeIf(path -> !path.matches("gossipkit/tests/" + lab + "/[^/$]+"));
         course.visibleSources(lab).keySet().forEach(source -> paths.add(source.replace(".java", ".class")));
-        try (URLClassLoader ofKit = CodeSources.loader(kit.classPath(), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader kitLoader = CodeSources.loader(kit.classPath(), ClassLoader.getPlatformClassLoader())) {
             for (String path : paths) {
-                if (ofKit.findResource(path) != null) {
+                if (kitLoader.findResource(path) != null) {
                     throw new UsageError(course.visibleChecks().resolve(lab) + ": the kit's lab already has a class "
                             + FilenameUtils.getBaseName(path) + ". Rename your class and its file");
                 }
@@ -209,15 +203,15 @@ public final class CourseBuild {
         return folder;
     }
 
-    private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
+    private String completeIndex(CourseSources sources, Path vocabularies, Path checks) throws IOException {
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());
         course.ownLabs().forEach(lab -> index.setProperty(ActiveCourse.OWN + lab, "true"));
         sources.sharedHash().ifPresent(hash -> index.setProperty(ActiveCourse.SHARED, hash));
         for (Source source : sources.all()) {
             String lab = source.lab();
-            for (boolean hidden : source.isHidden() ? List.of(true) : List.of(true, false)) {
-                index.computeIfAbsent(ActiveCourse.hashKey(lab, hidden), key -> sources.hash(lab, hidden));
+            for (boolean withHidden : source.isHidden() ? List.of(true) : List.of(true, false)) {
+                index.computeIfAbsent(ActiveCourse.hashKey(lab, withHidden), key -> sources.hash(lab, withHidden));
             }
         }
         return indexText();

@@ -14,9 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The paths in a course folder. It holds all that an instructor adds or changes, and survives an upgrade of the kit.
- */
+/** The paths in a course folder, which holds all that an instructor adds or changes, and survives a kit upgrade. */
 public record CourseFolder(Path root) {
 
     public static final String SETTINGS = "course.yaml";
@@ -64,7 +62,7 @@ public record CourseFolder(Path root) {
         return mutants().resolve("drafts");
     }
 
-    /** The course's own labs. The folder of each has the four modules of a kit, or an imported project. */
+    /** The course's own labs. Each has the modules exercise, tests, solution and mutants, or an imported project. */
     public Path labs() {
         return root.resolve("labs");
     }
@@ -103,7 +101,7 @@ public record CourseFolder(Path root) {
         return labsIn(labs());
     }
 
-    /** The file of a source of checks, given the path that it would have in a module. */
+    /** Where the course has a source file of checks. {@code name} is the file's path in a Maven module. */
     public Optional<Path> sourceOfChecks(String name) {
         Stream<Path> added = Stream.of(
                 checks().resolve(name.replaceFirst("^gossipkit/tests/([a-z]+)/hidden/", "$1/")),

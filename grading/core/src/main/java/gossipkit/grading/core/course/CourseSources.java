@@ -44,7 +44,7 @@ final class CourseSources {
             return name.startsWith("gossipkit/tests/" + lab + "/hidden/");
         }
 
-        /** The package that its lab has for API types, checks or hidden checks; empty if it lies in none of these. */
+        /** The package that holds this file: that of the lab's hidden checks, checks or API types. Otherwise empty. */
         Optional<String> labPackage() {
             return Stream.of("gossipkit.tests." + lab + ".hidden", "gossipkit.tests." + lab, "gossipkit." + lab)
                     .filter(one -> name.startsWith(one.replace('.', '/') + "/"))
@@ -59,9 +59,9 @@ final class CourseSources {
     private final SortedMap<String, Source> vocabularies = new TreeMap<>();
     private final SortedMap<String, Source> checks = new TreeMap<>();
 
-    /** @param bundled the labs that have jars of their own */
+    /** @param bundled the imported labs, which are skipped because they have jars of their own */
     CourseSources(CourseFolder course, Set<String> bundled) {
-        for (String lab : without(bundled, course.ownLabs())) {
+        for (String lab : notBundled(bundled, course.ownLabs())) {
             for (String kind : List.of("java", "resources")) {
                 addAll(vocabularies, lab, course.labs().resolve(lab + "/exercise/src/main/" + kind));
                 addAll(checks, lab, course.labs().resolve(lab + "/tests/src/main/" + kind));
@@ -71,7 +71,7 @@ final class CourseSources {
         for (String lab : CourseFolder.labsIn(course.visibleChecks())) {
             course.visibleSources(lab).forEach((name, file) -> add(checks, lab, name, file));
         }
-        for (String lab : without(bundled, CourseFolder.labsIn(course.checks()))) {
+        for (String lab : notBundled(bundled, CourseFolder.labsIn(course.checks()))) {
             CourseFolder.entries(course.checks().resolve(lab)).stream()
                     .filter(file -> file.toString().endsWith(".java"))
                     .forEach(
@@ -79,7 +79,7 @@ final class CourseSources {
         }
     }
 
-    private static List<String> without(Set<String> bundled, List<String> labs) {
+    private static List<String> notBundled(Set<String> bundled, List<String> labs) {
         return labs.stream().filter(lab -> !bundled.contains(lab)).toList();
     }
 
@@ -88,9 +88,9 @@ final class CourseSources {
     }
 
     private static void add(SortedMap<String, Source> module, String lab, String name, Path file) {
-        Source earlier = module.put(name, new Source(lab, name, file, read(file)));
-        if (earlier != null) {
-            throw new UsageError(file + " has the same name and package as " + earlier.file() + ": rename one");
+        Source clashing = module.put(name, new Source(lab, name, file, read(file)));
+        if (clashing != null) {
+            throw new UsageError(file + " has the same name and package as " + clashing.file() + ": rename one");
         }
     }
 
@@ -121,7 +121,6 @@ final class CourseSources {
         return all;
     }
 
-    /** A hash of the names and bytes of all files. */
     String hash() {
         Sha256 hash = new Sha256();
         all().forEach(one -> hash.addPart(one.name()).addPart(one.content()));

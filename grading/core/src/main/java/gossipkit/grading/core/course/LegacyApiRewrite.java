@@ -52,7 +52,7 @@ enum LegacyApiRewrite {
                 || !message.matcher(error.getMessage(Locale.ROOT)).find()) {
             return Stream.empty();
         }
-        // Only the error about a missing method ends at its name. The others may end before the old form.
+        // The PAYLOAD_NUMBER error ends at the old name. Others may end earlier, so search to the next semicolon.
         int limit = this == PAYLOAD_NUMBER ? end : Math.max(end, source.indexOf(';', end));
         return code.matcher(source)
                 .region(start, limit)

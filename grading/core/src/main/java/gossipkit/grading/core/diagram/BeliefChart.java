@@ -8,9 +8,9 @@ import java.util.Optional;
  * The timeline of a failing run in a report: one lane for each member, and the injected faults. A lane shows the
  * member's belief over time, which is its state or the messages it has delivered. All text is safe to print.
  *
- * @param topic what the beliefs are about; empty if they are all that a member holds
+ * @param topic the keys of the state or deliveries that the lanes show; empty if they show all keys
  * @param end when the check stopped the run
- * @param legend the texts of the latest beliefs; all earlier beliefs look the same
+ * @param legend the texts of the latest beliefs. Any other belief is drawn as {@link Span#OTHER}
  * @param faults what was done to the members and the network, oldest first
  * @param leftOut counts of what is not drawn
  */

@@ -36,7 +36,7 @@ final class BeliefReader {
     private final List<Change> changes = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
 
-    /** The latest beliefs of each running member. */
+    /** The latest beliefs of each running member, as texts by key. */
     private final Map<String, Map<String, String>> latest = new TreeMap<>(Names.BY_NAME);
 
     /** @param beliefs empty if they are not known */
@@ -53,7 +53,7 @@ final class BeliefReader {
         List<String> changedKeys = story.events().stream()
                 .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
                 .toList();
-        // A change to a member or a key is not a delivery. If the run's start was not recorded, deliveries are missing.
+        // Changed events are deliveries unless one names a member or state key. A log cut at its start lacks some.
         boolean showsDeliveries = story.earlier() == 0
                 && !changedKeys.isEmpty()
                 && changedKeys.stream().noneMatch(membersAndKeys::contains);
@@ -72,7 +72,7 @@ final class BeliefReader {
                 call.state()
                         .ifPresentOrElse(
                                 state -> recordBeliefs(event.at(), call.member(), state.after()),
-                                () -> clearBeliefs(event.at(), call.member(), false));
+                                () -> clearBeliefs(event.at(), call.member(), /* down= */ false));
             }
             if (showsDeliveries && event instanceof Event.Changed changed) {
                 Map<String, String> all = new HashMap<>(delivered.getOrDefault(changed.member(), Map.of()));
@@ -96,12 +96,12 @@ final class BeliefReader {
     private void readFault(Event event) {
         if (event instanceof Event.Crashed crashed) {
             faults.add(new Fault(event.at(), safe(crashed.member()), "crashed"));
-            clearBeliefs(event.at(), crashed.member(), true);
+            clearBeliefs(event.at(), crashed.member(), /* down= */ true);
         } else if (event instanceof Event.Noted noted) {
             faults.add(new Fault(event.at(), safe(noted.member().orElse("")), safe(noted.what())));
             noted.member()
                     .filter(member -> noted.restarts())
-                    .ifPresent(member -> clearBeliefs(event.at(), member, false));
+                    .ifPresent(member -> clearBeliefs(event.at(), member, /* down= */ false));
         }
     }
 
@@ -125,10 +125,10 @@ final class BeliefReader {
                 .limit(LANES_MAX)
                 .map(member -> lane(member, topics, legend))
                 .toList();
-        int earlier = Math.max(0, faults.size() - FAULTS_MAX);
+        int faultsLeftOut = Math.max(0, faults.size() - FAULTS_MAX);
         List<String> leftOut = Stream.of(
                         countLine("more members", members.size() - lanes.size()),
-                        countLine("earlier faults", earlier),
+                        countLine("earlier faults", faultsLeftOut),
                         countLine(
                                 "lost messages",
                                 story.events().stream()
@@ -144,7 +144,7 @@ final class BeliefReader {
                 end,
                 lanes,
                 legend.stream().map(BeliefReader::safe).toList(),
-                List.copyOf(faults.subList(earlier, faults.size())),
+                List.copyOf(faults.subList(faultsLeftOut, faults.size())),
                 leftOut));
     }
 

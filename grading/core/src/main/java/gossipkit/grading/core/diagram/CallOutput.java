@@ -23,7 +23,7 @@ public record CallOutput(Moment moment, Optional<String> member, String call, St
 
     private static final int LINE_CHARS_MAX = 200;
 
-    /** The called member. If it is unknown, this infers it from the last call or message in the story. */
+    /** The called member. If it is unknown, this infers it from the last call or message in the run's event log. */
     Optional<String> memberIn(Story story) {
         if (member.isPresent() || moment.events() == 0 || call.equals(CHECK)) {
             return member;

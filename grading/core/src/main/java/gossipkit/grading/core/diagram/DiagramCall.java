@@ -54,7 +54,7 @@ public record DiagramCall(
                 before.equals(after) ? Optional.empty() : Optional.of(Diagram.legible(before)));
     }
 
-    /** Whether the member's queries show a change. */
+    /** Whether the call has changed an entry of the member's state. */
     public boolean changesState() {
         return held.stream()
                 .flatMap(List::stream)

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The steps of a run as a list, with what the subject printed between them. Unlike a {@link Diagram}, it leaves out
- * only the beginning of a very long run.
+ * The steps (diagram rows) of a run as a list, with what the subject printed between them. Unlike a {@link Diagram}, it
+ * leaves out only the beginning of a very long run.
  *
  * @param unit the unit of time: {@code ms} or {@code call}
  * @param leftOut how many earlier steps are not listed
@@ -28,7 +28,7 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     public record Line(long at, String member, String text, boolean printed, boolean last) {}
 
     public static RunLog of(Story story, List<CallOutput> prints, List<RecordedCall> calls) {
-        List<Row> all = RowReader.rows(story, calls, 0);
+        List<Row> all = RowReader.rows(story, calls, /* first= */ 0);
         int first = Math.max(0, all.size() - STEPS_MAX);
         Map<Integer, List<PrintedLine>> printed = prints.stream()
                 .flatMap(print -> print.lines(story, all).stream())

@@ -34,7 +34,10 @@ final class CallRecorder {
     private final Map<Object, Integer> callCountByRun = new IdentityHashMap<>();
     private int ordinal;
 
-    /** A call that has ended; {@code traced} is the number of trace events at that time, or 0 without a trace. */
+    /**
+     * A call that has ended, as in {@link RecordedCall}. {@code number} is 0 for a query (a read-only call). {@code
+     * traced} is the number of events in the simulator's trace at that time, or 0 without a trace.
+     */
     private record Taken(
             Object run,
             int number,
@@ -104,18 +107,17 @@ final class CallRecorder {
                 .toList();
     }
 
-    /** The calls of a finished run. */
     List<RecordedCall> of(Run run) {
         Function<Taken, Moment> moments = run instanceof TracedRun traced
                 ? momentsIn(traced)
                 : call -> call.moment().get();
-        boolean countsCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
+        boolean timeIsInCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
         List<RecordedCall> calls = new ArrayList<>();
         for (Taken call : endedCalls) {
-            if (call.run() == identity(run) && (countsCalls || call.number() > 0)) {
+            if (call.run() == identity(run) && (timeIsInCalls || call.number() > 0)) {
                 Moment moment = moments.apply(call);
                 calls.add(new RecordedCall(
-                        countsCalls ? (int) moment.at() : call.number(),
+                        timeIsInCalls ? (int) moment.at() : call.number(),
                         call.ordinal(),
                         moment,
                         call.object(),
@@ -130,7 +132,7 @@ final class CallRecorder {
 
     /** Finds each call's position in one pass over the trace. {@link Run#bookmark} would need a pass per call. */
     private static Function<Taken, Moment> momentsIn(TracedRun run) {
-        // A lab may name messages in the order in which it is asked about them, so the story goes first.
+        // A lab may name messages in the order in which it is asked about them, so build the run's event log first.
         run.story();
         List<Moment> momentAfterEvent = new ArrayList<>(List.of(new Moment(-1, 0)));
         int storyEvents = 0;

@@ -28,14 +28,14 @@ public final class CallSample {
         this.enabled = enabled;
     }
 
-    /** Begins a try of a check. {@code counts} is false for a try that only shrinks a failure: it is not sampled. */
-    public void beginTry(CheckInfo next, boolean counts) {
+    /** Begins a try of a check. {@code maySample} is false for a try that only shrinks a failure. */
+    public void beginTry(CheckInfo next, boolean maySample) {
         if (next != check) {
             check = next;
             membersCreated = 0;
             callsLeft = new AtomicInteger(CALLS_PER_CHECK_MAX);
         }
-        isSampling = enabled && counts && !next.hidden() && !next.isGuarantee();
+        isSampling = enabled && maySample && !next.hidden() && !next.isGuarantee();
     }
 
     public void endTry() {

@@ -56,24 +56,25 @@ record CheckJudge(CheckCatalogue catalogue, SuiteSettings settings, Replay repla
         if (first.kind().startsWith(TestFailure.TEST_THREW) && !isDropped(check)) {
             requireReferencePasses(check, token.seed(), subject);
         }
+        // The subject's process or thread was lost, and a replay would lose another.
         if (first.isLoss()) {
             return asFirstSeen.withToken(token);
         }
         // An ordinary test replays all its inputs, so the call count of the last one cannot locate the endless call.
-        CheckResult again = first.isEndless() && !check.isPlain()
+        CheckResult replayed = first.isEndless() && !check.isPlain()
                 ? GuardedObject.repeatEndless(first.failure(), () -> replay.again(subject, token))
                 : replay.again(subject, token);
         // The replay may find the task's budget spent, which must cost no further points.
-        if (again.outcome() == Outcome.NOT_RUN
-                || again.outcome() == Outcome.TIMED_OUT && first.outcome() != Outcome.TIMED_OUT) {
+        if (replayed.outcome() == Outcome.NOT_RUN
+                || replayed.outcome() == Outcome.TIMED_OUT && first.outcome() != Outcome.TIMED_OUT) {
             return asFirstSeen.withToken(token);
         }
-        if (again.outcome() == Outcome.PASSED) {
+        if (replayed.outcome() == Outcome.PASSED) {
             String note = "This did not happen again when the run was repeated: does your class depend on"
                     + " anything but its constructor arguments and its calls?";
             return first.withNote(note).resultOf(check).withToken(token);
         }
-        return again.after(first.failure().calls());
+        return replayed.after(first.failure().calls());
     }
 
     /**

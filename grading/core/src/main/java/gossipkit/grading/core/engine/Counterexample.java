@@ -43,7 +43,7 @@ final class Counterexample {
                 : new Diagnosis(found.outcome(), found.failure().given(arguments), found.kind(), found.fault());
     }
 
-    /** A stateful argument knows its steps only once they have run. */
+    /** The actions ("steps") of a stateful jqwik argument, which knows them only once they have run. */
     private static Optional<List<?>> steps(Object argument) {
         if (argument instanceof ActionChain<?> chain) {
             return Optional.of(chain.transformations());
@@ -54,11 +54,11 @@ final class Counterexample {
     }
 
     private static String lastSteps(List<?> steps) {
-        int earlier = Math.max(0, steps.size() - STEPS_MAX);
+        int omitted = Math.max(0, steps.size() - STEPS_MAX);
         return steps.stream()
-                .skip(earlier)
+                .skip(omitted)
                 .map(Counterexample::text)
-                .collect(Collectors.joining("; ", earlier == 0 ? "[" : "[" + earlier + " earlier steps; ", "]"));
+                .collect(Collectors.joining("; ", omitted == 0 ? "[" : "[" + omitted + " earlier steps; ", "]"));
     }
 
     private static String text(Object value) {

@@ -22,7 +22,10 @@ final class FailedAssertion {
             "\nto satisfy given requirements, but these elements did not:\n.*?\nerror: (?:[\\w.]+Error: )?(.*?)(?:\n\tat |\n\n[^\n]*\nerror: |$)",
             Pattern.DOTALL);
 
-    /** AssertJ's and JUnit's usual messages, most specific first. Each wording gets the label, then the claim. */
+    /**
+     * AssertJ's and JUnit's usual messages, most specific first, each with a format for the report's "expected". The
+     * format is filled with the label, then with the group {@code claim}: what the assertion demands.
+     */
     private static final List<Form> FORMS = List.of(
             new Form(
                     "Expecting size of:\\n.*\\n(?<claim>to be [^\\n]*) but was:? (?<found>\\d+)",
@@ -49,15 +52,15 @@ final class FailedAssertion {
     /** The message of an assertion. JUnit's is written anew if it hides an empty value. */
     static String messageOf(Throwable assertion) {
         String message = Objects.requireNonNullElse(assertion.getMessage(), "an assertion failed");
-        Matcher ofJunit = TWO_VALUES.matcher(message);
+        Matcher twoValues = TWO_VALUES.matcher(message);
         if (assertion instanceof AssertionFailedError failed
                 && failed.isExpectedDefined()
                 && failed.isActualDefined()
-                && ofJunit.find()) {
+                && twoValues.find()) {
             List<Object> values = Arrays.asList(
                     failed.getExpected().getEphemeralValue(), failed.getActual().getEphemeralValue());
             if (values.stream().anyMatch(value -> !Legible.value(value).equals(String.valueOf(value)))) {
-                return message.substring(0, ofJunit.start())
+                return message.substring(0, twoValues.start())
                         + "expected: <%s> but was: <%s>"
                                 .formatted(values.stream().map(Legible::value).toArray());
             }
@@ -69,9 +72,9 @@ final class FailedAssertion {
     static RuleBroken of(String clause, String method, String message) {
         // The message of a soft assertion ends with its source location.
         String text = message.replace("\r\n", "\n").replaceFirst("\nat \\S+\\)$", "");
-        Matcher ofElement = OF_ALL_ELEMENTS.matcher(text);
-        if (ofElement.find()) {
-            return of(clause, method, ofElement.group(1));
+        Matcher elementError = OF_ALL_ELEMENTS.matcher(text);
+        if (elementError.find()) {
+            return of(clause, method, elementError.group(1));
         }
         Matcher labelled = LABEL.matcher(text);
         Optional<String> label = labelled.matches() ? Optional.of(labelled.group(1)) : Optional.empty();

@@ -44,8 +44,9 @@ public final class Fingerprint {
     /** The fingerprint of a lab: two kits with the same one give a submission the same grade for the same seed. */
     public static String of(Lab lab) {
         Sha256 hash = new Sha256()
-                .addPart(sourceHash(lab, "", true) + lab.java().suffix())
+                .addPart(sourceHash(lab, /* keySuffix= */ "", /* withHiddenOfCourse= */ true) + lab.java().suffix())
                 .addPart(hash(Labs.card(lab.id()), PROSE));
+        // The marking is hashed only if the course has changed that of lab.yaml.
         if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
             hash.addPart(marking(lab));
         }
@@ -77,7 +78,7 @@ public final class Fingerprint {
                 .hex();
     }
 
-    /** A hash of the suites of all labs. A batch and the workers of its queue must agree on this hash. */
+    /** A hash of {@link #ofSuite(String, boolean)} for all labs. A batch and its queue's workers must agree on it. */
     public static String ofSuite() {
         Sha256 hash = new Sha256();
         Labs.names().forEach(lab -> hash.addPart(ofSuite(lab, true)));
@@ -130,11 +131,12 @@ public final class Fingerprint {
 
     /** The hash of a lab's code. For a course's own lab it covers the whole kit, since the lab may use any part. */
     private static String sourceHash(Lab lab, String keySuffix, boolean withHiddenOfCourse) {
-        String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + keySuffix);
+        String kitHash = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + keySuffix);
         return ActiveCourse.sourceHash(lab.id(), withHiddenOfCourse)
-                .map(ofLab -> ofLab + ActiveCourse.sharedHash().orElse(""))
-                .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())
-                .orElse(ofKit);
+                .map(labHash -> labHash + ActiveCourse.sharedHash().orElse(""))
+                .map(courseHash ->
+                        new Sha256().addPart(kitHash).addPart(courseHash).hex())
+                .orElse(kitHash);
     }
 
     private static String stored(String key) {

@@ -39,7 +39,7 @@ final class HashOrderReplay {
     HashOrderReplay(Instances instances, RecordedMember recorded) {
         this.instances = instances;
         this.recorded = recorded;
-        this.now = recorded.born();
+        this.now = recorded.createdAt();
     }
 
     /** The first call that the two members answer differently, as a violation of the rule. */

@@ -7,7 +7,7 @@ import org.assertj.core.presentation.StandardRepresentation;
 /** Makes empty values visible in the messages of AssertJ. */
 final class LegibleRepresentation extends StandardRepresentation {
 
-    /** Sets it for all assertions. As a service, AssertJ would announce it on standard output. */
+    /** Applies to all assertions. If this class were registered as a service, AssertJ would print a notice. */
     static void install() {
         AbstractAssert.setCustomRepresentation(new LegibleRepresentation());
     }

@@ -41,15 +41,15 @@ public final class LikelyFailures {
     /**
      * Chooses the runs for a grade with that seed, of one task or else of the whole lab.
      *
-     * @param earlier failing runs of any age; a run of another seed, task or unknown check is left out
+     * @param failures earlier failing runs of any age; a run of another seed, task or unknown check is left out
      */
     public LikelyFailures(
-            CheckCatalogue catalogue, SuiteSettings settings, long seed, Optional<Item> task, List<Token> earlier) {
+            CheckCatalogue catalogue, SuiteSettings settings, long seed, Optional<Item> task, List<Token> failures) {
         this.replay = new Replay(catalogue, new KillSwitch(settings.tryLimit()));
         this.task = task;
         this.suite = new Suite(catalogue, new SuiteSettings(settings.tryLimit(), 0, false));
         this.seed = seed;
-        Stream<Attempt> stored = earlier.stream()
+        Stream<Attempt> stored = failures.stream()
                 .filter(run -> run.seed() == seed)
                 .flatMap(run ->
                         catalogue.check(run.checkId()).map(check -> new Attempt(check, Optional.of(run))).stream());
@@ -67,7 +67,7 @@ public final class LikelyFailures {
                 : Optional.empty();
     }
 
-    /** The first result that is worth showing. If the subject has no bonus, its runs wait for a later call. */
+    /** The first result that is worth showing. Bonus checks stay untried until a subject has the bonus. */
     public Optional<CheckResult> first(SubjectOrigin subject) {
         if (untried.isEmpty()) {
             return Optional.empty();
@@ -83,7 +83,7 @@ public final class LikelyFailures {
         }
     }
 
-    /** Whether a result is a visible failure. A TODO counts only if a single task is graded and needs that code. */
+    /** Whether a result is a visible failure. Reaching a TODO counts only if the one graded task needs it. */
     public boolean isWorthShowing(CheckResult result) {
         if (result.passed()
                 || result.outcome() == Outcome.NOT_RUN

@@ -64,7 +64,6 @@ final class MemberProbe {
                 all.stream().filter(this::isTable).findFirst().map(List::of).orElse(all));
     }
 
-    /** Identifies the member within its run. */
     int id() {
         return id;
     }
@@ -95,8 +94,8 @@ final class MemberProbe {
             } catch (GraderFault fault) {
                 throw fault;
             } catch (Throwable unanswered) {
-                // The query may be unwritten or endless. If it has answered before, its absence would look like a
-                // change.
+                // The query may be unwritten or endless, so drop it. After an earlier successful read, report no state
+                // this time: the missing entries would look like a change.
                 queries.remove(query);
                 return read().filter(rest -> !hasAnsweredBefore);
             }

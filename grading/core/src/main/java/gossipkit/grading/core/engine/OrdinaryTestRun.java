@@ -31,11 +31,12 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Runs one ordinary test through its own engine, JUnit Jupiter or jqwik, with its fixtures and all its arguments, and
- * diagnoses its failure. A "try" is one execution of a property with one set of arguments (a sample).
+ * diagnoses its failure. A test is "ordinary" if the grader cannot call its method directly: see {@link
+ * CheckInfo#isPlain}. A "try" is one execution of a property with one set of arguments (a sample).
  */
 public final class OrdinaryTestRun implements TestExecutionListener {
 
-    private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
+    private static final Map<Class<?>, Map<String, byte[]>> CLASSES_BY_TEST = new HashMap<>();
     /** Describes a failure without calls of its own, such as that of a coverage check. */
     private static final String OUTSIDE_TRIES = "outside the tries, of which the first is shown";
 
@@ -65,10 +66,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     private Diagnosis failure;
     private Optional<Replay.Ran> shown = Optional.empty();
 
-    /**
-     * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
-     * @param recorder null if the calls need not be recorded
-     */
+    /** {@code shrinkTriesMax} limits the search for a smaller failing sample. A null recorder records nothing. */
     OrdinaryTestRun(CheckInfo check, int shrinkTriesMax, RunRecorder recorder) {
         this.check = check;
         this.shrinkTriesMax = shrinkTriesMax;
@@ -99,7 +97,7 @@ public final class OrdinaryTestRun implements TestExecutionListener {
 
     Optional<Diagnosis> inGrader(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
         loader = new TestLoader(
-                PACKAGES.computeIfAbsent(check.type(), OrdinaryTestRun::untimedPackageOf),
+                CLASSES_BY_TEST.computeIfAbsent(check.type(), OrdinaryTestRun::untimedPackageOf),
                 LinkedClasses.NONE,
                 Optional.empty());
         subject.prepareFor(check.hidden());
@@ -272,8 +270,9 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     }
 
     /**
-     * Whether an error or a TODO of the subject fails the try, even if the test caught it. A lab's harness may tolerate
-     * those of a later task, so a {@code @Check} property decides itself, unless a fixture has replaced its result.
+     * Whether {@code stop}, an error or a TODO of the subject, fails the try even if the test caught it. A property
+     * with {@code @Check} decides this itself, since its harness may tolerate those of a later task. The exception is a
+     * property whose result an {@code @AfterTry} method has replaced.
      */
     private boolean failsTry(Throwable stop, Throwable thrown) {
         if (!check.isMarkedProperty()) {

@@ -104,7 +104,7 @@ public final class RecordedMember {
         return CallName.nameOf(arguments);
     }
 
-    Instant born() {
+    Instant createdAt() {
         return createdAt;
     }
 

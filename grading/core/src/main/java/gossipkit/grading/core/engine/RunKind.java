@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The strategy by which a lab runs and replays its ordinary tests. The defaults are for built-in labs. */
+/** How a lab runs and replays its ordinary tests ({@link CheckInfo#isPlain}). The defaults are for built-in labs. */
 public interface RunKind {
 
     /** A run with more calls is replayed for details only if it is the first failure or breaks a guarantee. */
@@ -26,7 +26,6 @@ public interface RunKind {
         return test.inGrader(subject, seed, killSwitch);
     }
 
-    /** Whether the failure leaves no record of the run's calls. */
     default boolean losesCalls(Diagnosis failure) {
         return false;
     }
@@ -46,7 +45,7 @@ public interface RunKind {
         return !result.calls().isEmpty();
     }
 
-    /** Whether the run is replayed to add details to the report. */
+    /** Whether the run is replayed to add details. {@code isFirst} marks the report's first failure. */
     default boolean showsMore(CheckReport check, CheckResult result, boolean isFirst) {
         boolean matters = isFirst || check.isGuarantee() && check.breaksGuarantee();
         return check.isViolated()

@@ -40,12 +40,14 @@ public final class RunRecorder implements AutoCloseable {
     private final Map<InvocationHandler, MemberProbe> probes = new IdentityHashMap<>();
     private final Map<MemberProbe, Map<String, String>> lastStates = new IdentityHashMap<>();
     private final int firstCallWithState;
+    /** Stands in for the run if the check logs none of its own. */
     private CallStory calls = new CallStory();
     private long rehearsals = Subject.rehearsals();
 
     /** The text that one call printed. It names its run, since a check may begin several and only the last is shown. */
     private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
 
+    /** Records calls and output, but reads no states. */
     public RunRecorder() {
         this(Integer.MAX_VALUE);
     }
@@ -58,6 +60,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** A constructor has returned, or thrown. */
     void made(String object, String call) {
+        // A rehearsal is a history that the check has played without failing. The report omits its calls.
         if (rehearsals != Subject.rehearsals()) {
             rehearsals = Subject.rehearsals();
             calls = new CallStory();
@@ -71,14 +74,12 @@ public final class RunRecorder implements AutoCloseable {
         takePrinted(object, call);
     }
 
-    /** Starts to track the state of a new object. */
     void watch(InvocationHandler target, Part part) {
         MemberProbe probe = new MemberProbe(callRecorder.count(), part, target);
         probes.put(target, probe);
         readState(probe);
     }
 
-    /** The object's previous and current state. */
     private Optional<RecordedCall.State> readState(MemberProbe probe) {
         Optional<Map<String, String>> now = callRecorder.count() < firstCallWithState ? Optional.empty() : probe.read();
         return Optional.ofNullable(lastStates.put(probe, now.orElse(null)))

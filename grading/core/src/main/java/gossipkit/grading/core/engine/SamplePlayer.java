@@ -20,7 +20,7 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
         return play(check, arguments, recorder, () -> false);
     }
 
-    /** Plays the run unless {@code isKnownToPass}. That test may call the subject, so the time limit covers it too. */
+    /** Plays the run unless {@code isKnownToPass}. That supplier may call the subject, so it is timed too. */
     public Optional<Diagnosis> playUnless(BooleanSupplier isKnownToPass, Sample sample) {
         return play(sample.check(), sample.arguments(), null, isKnownToPass);
     }
@@ -28,6 +28,7 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
     private Optional<Diagnosis> play(
             CheckInfo check, List<Object> arguments, RunRecorder recorder, BooleanSupplier isKnownToPass) {
         subject.prepareFor(check.hidden());
+        // Stops calls early in loops that are known to be endless.
         subject.budget().cutShort(true);
         try {
             return check.isPlain()

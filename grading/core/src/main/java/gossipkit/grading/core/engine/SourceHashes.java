@@ -50,6 +50,7 @@ public final class SourceHashes {
     /** The version is hashed because jqwik chooses the inputs of the checks. */
     private static final Pattern JQWIK_VERSION = Pattern.compile("<jqwik\\.version>[^<]*");
 
+    /** The key for the files that lie in no package of a lab. */
     private static final String SHARED = "";
 
     private final SortedSet<String> labs = new TreeSet<>();
@@ -71,7 +72,7 @@ public final class SourceHashes {
         });
     }
 
-    /** A step of the build. The arguments are the root of the checkout and the folder of this module's classes. */
+    /** Maven runs this. The arguments are the root of the checkout and the folder of this module's classes. */
     public static void main(String[] arguments) {
         Path root = Path.of(arguments[0]);
         Path classes = Path.of(arguments[1]);
@@ -79,7 +80,6 @@ public final class SourceHashes {
         OutputFolder.writeFile(classes.resolve(OF_FILES), Fingerprint.format(ofFiles(root)));
     }
 
-    /** Writes the hashes of that checkout's labs into a folder of classes. */
     public static void writeFingerprints(Path root, Path classes) {
         OutputFolder.writeFile(classes.resolve(Fingerprint.RESOURCE), Fingerprint.format(of(root)));
     }

@@ -37,7 +37,7 @@ final class StoppedTasks {
         }
     }
 
-    /** Whether the check must still run. Checks of waived classic mistakes do, as a cached grade may be rescored. */
+    /** Whether the check must still run. A classic mistake's checks do even if waived: grades may be rescored. */
     boolean isNeeded(CheckInfo check) {
         return !stopped.contains(check.item())
                 || check.essential()

@@ -106,6 +106,7 @@ public final class TestFailure {
         if (CLASS_NAME.matcher(nameAndHash.group(1)).find()) {
             return "$1";
         }
+        // A short decimal number, or any decimal after a name without capitals, is a value and stays as it is.
         return nameAndHash.group().matches(".*@\\d{1,7}|[^A-Z]*@\\d+") ? "$0" : "$1@1";
     }
 
@@ -134,6 +135,8 @@ public final class TestFailure {
     }
 
     /**
+     * Diagnoses what a test has thrown: an error of the subject, a broken rule, a failed assertion, or its own crash.
+     *
      * @param occasion names the case that failed, if the test has several; else empty
      * @param isOfTest whether a class belongs to the test
      * @param subjectWasCalled if not, the subject cannot be to blame for an exception
@@ -170,9 +173,9 @@ public final class TestFailure {
         String where = Stream.concat(line.stream(), Stream.of(occasion))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-        Diagnosis ofRule = Diagnosis.of(relevant, check);
-        if (ofRule.failure().rule().isPresent()) {
-            return where.isEmpty() ? ofRule : ofRule.withNote(text("", where).strip());
+        Diagnosis asRuleViolation = Diagnosis.of(relevant, check);
+        if (asRuleViolation.failure().rule().isPresent()) {
+            return where.isEmpty() ? asRuleViolation : asRuleViolation.withNote(text("", where).strip());
         }
         Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(relevant), where));
         return new Diagnosis(

@@ -33,13 +33,13 @@ final class CoverageRuns {
         this.player = new SamplePlayer(copy.wrapped((instances, part) -> withCoverage(instances)), seed, killSwitch);
     }
 
-    /** The probes that the run reaches; empty if it has another outcome this time. */
+    /** The probes (marks in the bytecode) that the run reaches; empty if its outcome is not {@code expected}. */
     Optional<BitSet> of(CheckInfo check, List<Object> arguments, Outcome expected) throws CopyLostException {
         Instances instances = check.item().bonus() ? copy.bonus().usable().orElseThrow() : copy.instances();
         Binding.bind(player.subject(), player.seed());
         // In this process, a run that hung may have left probes marked as reached.
         Coverage.take();
-        Optional<Diagnosis> diagnosis = player.play(check, arguments, null);
+        Optional<Diagnosis> diagnosis = player.play(check, arguments, /* recorder= */ null);
         if (diagnosis.filter(Diagnosis::isLoss).isPresent()) {
             throw abandon();
         }

@@ -21,7 +21,7 @@ public final class Explainer {
     private final FailureStateReplay states;
     private final SuspectSearch suspiciousLines;
 
-    /** @param killSwitch the kill switch of the suite that ran the checks */
+    /** @param killSwitch enforces the time limit; pass the one of the suite that ran the checks */
     public Explainer(CheckCatalogue catalogue, SuiteSettings settings, KillSwitch killSwitch) {
         this.killSwitch = killSwitch;
         this.replay = new Replay(catalogue, killSwitch);

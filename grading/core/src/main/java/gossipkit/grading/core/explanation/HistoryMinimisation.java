@@ -42,7 +42,7 @@ public final class HistoryMinimisation {
             return Optional.empty();
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.
-        Binding binding = player.bind(null);
+        Binding binding = player.bind(/* recorder= */ null);
         Optional<Shortest> shortest =
                 new HistoryMinimisation(player, failed.check(), failed.sample()).shortestWithSameMistake();
         binding.requireNoFault();
@@ -81,7 +81,7 @@ public final class HistoryMinimisation {
 
     private Optional<Diagnosis> play(List<Object> candidate) {
         long before = GuardedObject.calls();
-        Optional<Diagnosis> found = player.play(check, candidate, null);
+        Optional<Diagnosis> found = player.play(check, candidate, /* recorder= */ null);
         player.subject().endRun();
         callsLeft -= RUN_OVERHEAD_IN_CALLS + GuardedObject.calls() - before;
         if (found.filter(Diagnosis::isCostly).isPresent()) {

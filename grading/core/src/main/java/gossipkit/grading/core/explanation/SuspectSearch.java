@@ -86,7 +86,7 @@ final class SuspectSearch {
         return new Suspects(lines, methods, hidesSource ? List.of() : listing.around(lines));
     }
 
-    /** Empty if the subject cannot run with probes. */
+    /** Empty if the subject cannot run with probes, which record the code that a run reaches. */
     private Optional<Suspects> find(LoadedSubject subject, Evidence evidence) {
         SubjectOrigin origin = subject.origin().orElseThrow();
         boolean bonus = evidence.shown().check().item().bonus();
@@ -118,7 +118,7 @@ final class SuspectSearch {
         }
     }
 
-    /** Empty if the shown run does not fail on the copy. */
+    /** Which code the failing and the passing runs reach. Empty if the shown run does not fail on the copy. */
     private static Optional<CoverageSpectrum> spectrum(ProbedSubject probes, CoverageRuns runs, Evidence evidence)
             throws CopyLostException {
         CheckResult shown = evidence.shown();

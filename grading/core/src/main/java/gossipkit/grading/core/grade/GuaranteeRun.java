@@ -22,26 +22,26 @@ final class GuaranteeRun {
     }
 
     /** The results of the tasks, followed by those of the guarantees, which have a budget of their own. */
-    SuiteResult after(SuiteResult ofTasks, LoadedSubject subject, long seed, Progress progress) {
+    SuiteResult after(SuiteResult taskResults, LoadedSubject subject, long seed, Progress progress) {
         // A guarantee that needs a later task is checked only once the learner has begun that task.
         List<CheckInfo> checks = catalogue.guarantees().stream()
                 .filter(check -> catalogue
                         .lab()
                         .laterTask(check.id())
-                        .map(task -> isBegun(task, ofTasks, subject))
+                        .map(task -> isBegun(task, taskResults, subject))
                         .orElse(true))
                 .toList();
-        int all = ofTasks.checks().size() + catalogue.guarantees().size();
+        int all = taskResults.checks().size() + catalogue.guarantees().size();
         Progress overallProgress = (done, total) -> progress.ended(all - total + done, all);
-        return SuiteResult.of(List.of(ofTasks, suite.runMore(subject, seed, checks, overallProgress)));
+        return SuiteResult.of(List.of(taskResults, suite.runMore(subject, seed, checks, overallProgress)));
     }
 
     /** Whether the task has no TODO or passes its essential checks: learners leave TODOs in working code. */
-    private static boolean isBegun(Item task, SuiteResult ofTasks, LoadedSubject subject) {
+    private static boolean isBegun(Item task, SuiteResult taskResults, LoadedSubject subject) {
         boolean hasTodo =
                 subject.origin().stream().anyMatch(origin -> origin.sources().hasTodo(task));
         return !hasTodo
-                || ofTasks.checks().stream()
+                || taskResults.checks().stream()
                         .filter(result -> result.check().item().equals(task)
                                 && result.check().essential())
                         .allMatch(CheckResult::passed);

@@ -38,17 +38,17 @@ public final class HiddenRegrade {
     private static final double STEP_BUDGET_SHARE_MAX = 0.75;
 
     private final Grader grader;
-    private final GradeReport earlier;
-    private final double earlierShare;
+    private final GradeReport oldReport;
+    private final double oldStepShare;
 
     /**
-     * @param earlier a whole grade with the same sources, seed and visible checks
-     * @param earlierShare {@link Budget#shareUsed} of the last grade that ran the visible checks
+     * @param oldReport a whole grade with the same sources, seed and visible checks
+     * @param oldStepShare {@link Budget#shareUsed} of the last grade that ran the visible checks
      */
-    public HiddenRegrade(Grader grader, GradeReport earlier, double earlierShare) {
+    public HiddenRegrade(Grader grader, GradeReport oldReport, double oldStepShare) {
         this.grader = grader;
-        this.earlier = earlier;
-        this.earlierShare = earlierShare;
+        this.oldReport = oldReport;
+        this.oldStepShare = oldStepShare;
     }
 
     /** Whether the results of a grade's visible checks are independent of its hidden ones. */
@@ -66,7 +66,7 @@ public final class HiddenRegrade {
 
     /** The report that a whole grade would give; empty if that is not certain. */
     public Optional<GradeReport> update(SubjectLoader loader, SubjectSources sources, long seed) throws Ungradable {
-        if (!isReusable(grader.catalogue(), earlier, earlierShare)) {
+        if (!isReusable(grader.catalogue(), oldReport, oldStepShare)) {
             return Optional.empty();
         }
         LoadedSubject subject = loader.load(sources);
@@ -76,7 +76,7 @@ public final class HiddenRegrade {
         } catch (GraderFault reportedByTheWholeGrade) {
             return Optional.empty();
         }
-        double share = earlierShare + subject.budget().shareUsed();
+        double share = oldStepShare + subject.budget().shareUsed();
         return updated.filter(report -> isReusable(grader.catalogue(), report, share))
                 .filter(this::explainsSameFailures);
     }
@@ -88,7 +88,7 @@ public final class HiddenRegrade {
         CheckCatalogue catalogue = grader.catalogue();
         SuiteResult hidden = SuiteResult.of(List.of(
                 runHidden(subject, seed, catalogue.base()),
-                runHidden(subject, seed, earlier.bonusItems().isEmpty() ? List.of() : catalogue.bonus())));
+                runHidden(subject, seed, oldReport.bonusItems().isEmpty() ? List.of() : catalogue.bonus())));
         boolean forbidden = Stream.concat(Stream.of(subject.instances()), subject.bonus().usable().stream())
                 .anyMatch(instances ->
                         Grader.findForbidden(instances, grader.lab()).isPresent());
@@ -108,13 +108,13 @@ public final class HiddenRegrade {
 
     private GradeReport merged(List<CheckResult> hidden, String printed) {
         Map<String, CheckReport> byId = new HashMap<>();
-        Stream.concat(earlier.allChecks(), hidden.stream().map(CheckReport::of))
+        Stream.concat(oldReport.allChecks(), hidden.stream().map(CheckReport::of))
                 .forEach(check -> byId.put(check.id(), check));
-        earlier.allItems().forEach(task -> task.dropped().forEach(check -> byId.put(check.id(), check)));
+        oldReport.allItems().forEach(task -> task.dropped().forEach(check -> byId.put(check.id(), check)));
         List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
         List<ItemReport> bonus =
-                earlier.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
-        return earlier.with(base, bonus).with(base, printed);
+                oldReport.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
+        return oldReport.with(base, bonus).with(base, printed);
     }
 
     private List<ItemReport> scored(List<Item> items, Map<String, CheckReport> byId) {
@@ -132,8 +132,8 @@ public final class HiddenRegrade {
 
     /** The first failure shows more states than others, and suspicious lines depend on the order of all failures. */
     private boolean explainsSameFailures(GradeReport updated) {
-        return firstIfVisible(updated).equals(firstIfVisible(earlier))
-                && visibleOrder(updated).equals(visibleOrder(earlier));
+        return firstIfVisible(updated).equals(firstIfVisible(oldReport))
+                && visibleOrder(updated).equals(visibleOrder(oldReport));
     }
 
     private static Optional<String> firstIfVisible(GradeReport report) {

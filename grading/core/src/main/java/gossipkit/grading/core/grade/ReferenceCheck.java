@@ -57,9 +57,7 @@ public final class ReferenceCheck {
         this.passFolder = passFolder;
     }
 
-    /**
-     * Caches passes in the user's cache. {@code sandbox} names the sandbox; empty if the reference runs without one.
-     */
+    /** Keeps passes in the user's cache. {@code sandbox} is the sandbox's name; empty if the reference has none. */
     public static ReferenceCheck of(SubjectSources reference, CheckCatalogue checks, Optional<String> sandbox) {
         Lab lab = checks.lab();
         Sha256 hash = new Sha256()

@@ -22,7 +22,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Grades a subject one task or one check at a time, for {@code watch} and for an editor's test runner. */
+/**
+ * Grades a subject in steps: one task at a time for {@code watch} ({@link #begin}, {@link #gradeNext}), or one check at
+ * a time for an editor's test runner ({@link #beginTask}, {@link #gradeCheck}, {@link #total}).
+ */
 public final class StepwiseGrader {
 
     private final Grader grader;
@@ -45,7 +48,6 @@ public final class StepwiseGrader {
         this.suite = grader.suite();
     }
 
-    /** Begins a new subject for {@link #gradeNext}. */
     public void begin(LoadedSubject subject) {
         suite.newSubjectInSteps(subject, catalogue.base(), new SharedRuns());
     }
@@ -70,11 +72,7 @@ public final class StepwiseGrader {
                 .findFirst();
     }
 
-    /**
-     * Grades one more task of the subject, and asks {@code isCancelled} before each check.
-     *
-     * @return as {@link Grader#grade} for that task; empty if it was cancelled
-     */
+    /** Grades one more task, as {@link Grader#grade} does. Empty if {@code isCancelled}, asked before each check. */
     public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier isCancelled) {
         Optional<Item> only = Optional.of(item);
         GradeReport report = grader.grade(

@@ -47,18 +47,18 @@ public final class CheckLimits {
                 computing(lab, sandboxed).toMillis(),
                 timeout.orElse(0L) * CPU_TIME_PER_TIMEOUT * (sandboxed ? 1 : LOCAL_TIME_FACTOR));
         boolean timed = timeout.isPresent();
-        String budgetKey = timed ? check.id() : check.item().id() + (check.hidden() ? " hidden" : "");
+        String endlessLoopGroup = timed ? check.id() : check.item().id() + (check.hidden() ? " hidden" : "");
         return new CallLimits(
                 limits.steps(),
                 limits.calls(),
                 Optional.of(new CallLimits.Grading(
-                        budgetKey,
-                        timed && sandboxed ? Long.MAX_VALUE : strict.steps(),
+                        endlessLoopGroup,
+                        timed && sandboxed ? Long.MAX_VALUE : strict.steps(), // steps before the heap is guarded
                         cpuMillis,
-                        lab.weights().rows(check.id()).orElse(0),
+                        lab.weights().rows(check.id()).orElse(0), // 0: all rows must pass
                         timed,
                         TimeoutReader.ofWholeMethod(check).orElse(0L),
-                        Math.max(limits.steps(), withoutTimeout(lab).steps()),
+                        Math.max(limits.steps(), withoutTimeout(lab).steps()), // for calls outside the timeout
                         sandboxed ? 1 : LOCAL_TIME_FACTOR)));
     }
 

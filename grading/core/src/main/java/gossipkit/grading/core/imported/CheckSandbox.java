@@ -42,7 +42,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.jar.JarOutputStream;
 
-/** Starts the processes in which the checks of one imported lab run together with a submission. */
+/** Starts the host processes: the sandboxed JVMs in which one imported lab's checks run with a submission. */
 public final class CheckSandbox implements SubmissionHosting {
     private static final String JARS = "jars";
 
@@ -96,7 +96,7 @@ public final class CheckSandbox implements SubmissionHosting {
         return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars).movingTo(optimising), jars, budget);
     }
 
-    /** A process that plays call sequences on one submission, or on any number of trusted classes. */
+    /** A process that plays sequences of method calls on one submission, or on any number of trusted classes. */
     public SequenceProcess openForSequences() {
         return new SequenceProcess(new TestProcess(hosts, timeLimit(lab), jars), jars);
     }

@@ -27,7 +27,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
     private TaskCpuTime timeOfTask = new TaskCpuTime();
     private CheckRequest running;
     private Duration cpuTimeSoFar;
-    private boolean servedOtherTask;
+    private boolean ranEarlierTask;
 
     CheckSession(Supplier<TestProcess> newProcess, Path jars, Budget budget) {
         this.newProcess = newProcess;
@@ -46,8 +46,8 @@ final class CheckSession implements LinkedSubject.Sandbox {
         try {
             runWithinTask(subject, hidden, requests, listener);
         } catch (HostGone gone) {
-            boolean mayBeOtherTasksFault = servedOtherTask && gone.reason() == HostGone.Reason.CRASHED;
-            servedOtherTask = false;
+            boolean mayBeOtherTasksFault = ranEarlierTask && gone.reason() == HostGone.Reason.CRASHED;
+            ranEarlierTask = false;
             if (!mayBeOtherTasksFault) {
                 throw gone;
             }
@@ -69,7 +69,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
             process.loadChecks(subject.tests(hidden));
             process.use(subject.classes());
             process.check(requests, progress -> {
-                if (progress.answer().isEmpty() && progress.slowCall().isEmpty()) {
+                if (progress.answer().isEmpty() && progress.slowCall().isEmpty()) { // a check starts or resumes
                     charge(time, process);
                     running = requests.get(progress.index());
                     time.requireTimeFor(running);
@@ -94,7 +94,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
     @Override
     public void beginTask() {
         timeOfTask = new TaskCpuTime();
-        servedOtherTask = forVisible != null || forHidden != null;
+        ranEarlierTask = forVisible != null || forHidden != null;
         if (budget.hasMetLimit()) {
             close();
         }

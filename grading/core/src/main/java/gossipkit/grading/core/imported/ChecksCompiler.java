@@ -50,9 +50,9 @@ final class ChecksCompiler {
 
     private final String name;
     private final Lab lab;
+    /** The class files of the submission and of the given types. */
     private final SortedMap<String, byte[]> subject;
 
-    /** @param subject the class files of the submission and of the given types */
     ChecksCompiler(String name, Lab lab, SortedMap<String, byte[]> subject) {
         this.name = name;
         this.lab = lab;
@@ -75,8 +75,8 @@ final class ChecksCompiler {
         if (cached != null) {
             return cached;
         }
-        MissingCodeExplainer missing = new MissingCodeExplainer(lab, subject.values());
-        CompileErrorPruner pruner = CompileErrorPruner.ofChecks(tests, error -> missing.explain(error, "the test"));
+        MissingCodeExplainer reasons = new MissingCodeExplainer(lab, subject.values());
+        CompileErrorPruner pruner = CompileErrorPruner.ofChecks(tests, error -> reasons.explain(error, "the test"));
         SortedMap<String, byte[]> classes = compileWithCuts(pruner, names);
         if (lab.project().outline().includeDisabled()) {
             classes.replaceAll((type, bytes) -> Instrumentation.enabled(bytes));

@@ -33,7 +33,7 @@ public final class DeclarationStubs {
         this.forHandout = forHandout;
     }
 
-    /** Strips the classes whose names are among the tests' words, and the classes that their declarations name. */
+    /** Stubs of the classes named in {@code words} (the tests' identifiers), and of those that the stubs name. */
     public static SortedMap<String, byte[]> of(Map<String, byte[]> classes, Set<String> words) {
         return new DeclarationStubs(classes, words, false).collect();
     }
@@ -45,7 +45,7 @@ public final class DeclarationStubs {
 
     private SortedMap<String, byte[]> collect() {
         classes.keySet().stream()
-                .filter(name -> words.contains(name.replaceFirst(".*[.$]", "")))
+                .filter(name -> words.contains(name.replaceFirst(".*[.$]", ""))) // the simple name
                 .forEach(name -> reach(name.replace('.', '/')));
         List<ClassNode> types = new ArrayList<>();
         while (!pending.isEmpty()) {
@@ -64,7 +64,7 @@ public final class DeclarationStubs {
     private void reach(String internalName) {
         if (reached.add(internalName) && classes.containsKey(internalName.replace('/', '.'))) {
             pending.add(internalName.replace('/', '.'));
-            reach(internalName.replaceFirst("\\$[^$]*$", ""));
+            reach(internalName.replaceFirst("\\$[^$]*$", "")); // the enclosing class
         }
     }
 

@@ -52,7 +52,7 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
         return calls.isEmpty() ? result : result.withRun(() -> story).withCalls(calls);
     }
 
-    /** How many identical calls after {@code index} are folded into its row. The last call keeps its own row. */
+    /** How many identical calls after {@code index} are folded into its line of the report. Never the last call. */
     private static int foldedAfter(List<String> lines, int index) {
         int equal = (int) lines.subList(index, lines.size() - 1).stream()
                 .takeWhile(lines.get(index)::equals)
@@ -66,17 +66,17 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
         if (result.run().isEmpty() || killSwitch.hasHadEnough()) {
             return Trace.NONE;
         }
-        Ending first = ((LinkedSubject) subject.instances())
+        Ending graded = ((LinkedSubject) subject.instances())
                 .lastEndings()
                 .get(result.check().id());
-        if (first != null && first.message().equals(CallMeter.TOO_SLOW)) {
+        if (graded != null && graded.message().equals(CallMeter.TOO_SLOW)) {
             // The last call differs from run to run, and a rerun would wait for the whole timeout again.
             return Trace.NONE;
         }
         try {
             CheckAnswer again = repeat(result);
-            boolean same = first != null
-                    && comparableText(first).equals(comparableText(again.ending()))
+            boolean same = graded != null
+                    && comparableText(graded).equals(comparableText(again.ending()))
                     && result.passed() == (again.ending().kind() == CheckAnswer.Kind.PASSED);
             return same && again.trace().lines().size() <= Trace.LINES_MAX ? again.trace() : Trace.NONE;
         } catch (HostGone givenUp) {
@@ -88,7 +88,7 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
         }
     }
 
-    /** Repeats the run in this process, and stops a debugger in a call, counted from 1 over all cases of the test. */
+    /** Repeats the run in this process, and stops a debugger in that call (from 1, over all cases of the test). */
     public void debug(CheckResult result, int call) {
         ((LinkedSubject) subject.instances())
                 .answers(result.token().orElseThrow().seed())

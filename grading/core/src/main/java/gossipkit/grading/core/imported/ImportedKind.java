@@ -135,7 +135,7 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     @Override
     public List<Violation> violations(CompiledSubject compiled) {
-        return SimulatedEffects.gate(lab).violations(LabLibraries.of(lab).with(compiled.classes()));
+        return SimulatedEffects.gate(lab).violations(LabLibraries.of(lab).addedTo(compiled.classes()));
     }
 
     /** The given classes pass the gate too, since the submission can call them. */
@@ -149,7 +149,7 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
             throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
         }
         LabLibraries libraries = LabLibraries.of(lab);
-        SortedMap<String, byte[]> gated = SimulatedEffects.gate(lab).rewrite(libraries.with(classes));
+        SortedMap<String, byte[]> gated = SimulatedEffects.gate(lab).rewrite(libraries.addedTo(classes));
         gated.keySet().removeIf(name -> libraries.has(name) && !classes.containsKey(name));
         return compiled.with(gated);
     }

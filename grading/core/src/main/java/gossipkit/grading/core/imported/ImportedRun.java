@@ -59,7 +59,7 @@ public final class ImportedRun implements RunKind {
         return TestClassRun.isShared(check);
     }
 
-    /** The hidden tests take part in linking the submission. */
+    /** The library classes that are loaded with a submission include those that the hidden tests use. */
     @Override
     public boolean dependsOnHiddenChecks() {
         return true;
@@ -84,7 +84,7 @@ public final class ImportedRun implements RunKind {
     @Override
     public Optional<Diagnosis> run(OrdinaryTestRun test, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
         CheckInfo check = test.check();
-        int shrinkTries = test.shrinkTriesMax();
+        int shrinkTries = test.shrinkTriesMax(); // 0 also turns off the hints that only a report needs
         LinkedSubject subject = (LinkedSubject) loaded.instances();
         TestClassRun run = classRun(check, subject, seed, killSwitch);
         subject.lastEndings().remove(check.id());
@@ -183,9 +183,9 @@ public final class ImportedRun implements RunKind {
                 outcome, ending.exception().map(failure::causedBy).orElse(failure), outcome.name(), Optional.empty());
     }
 
-    private static Diagnosis ofRule(byte[] copy) {
+    private static Diagnosis ofRule(byte[] copyOfThrown) {
         try {
-            return Diagnosis.of(ThrownCopy.read(copy, RuleBroken.class));
+            return Diagnosis.of(ThrownCopy.read(copyOfThrown, RuleBroken.class));
         } catch (IOException e) {
             throw new GraderFault("the failure of a check cannot be read: " + e.getMessage(), e);
         }
@@ -194,7 +194,7 @@ public final class ImportedRun implements RunKind {
     @Override
     public Duration computingMax(Lab lab, List<CheckInfo> checks) {
         Duration longest = Duration.ZERO;
-        Duration shared = Duration.ZERO;
+        Duration untimed = Duration.ZERO;
         Duration timed = Duration.ZERO;
         for (CheckInfo check : checks) {
             // Tests without a timeout share the CPU limit of the task. Each test with a timeout adds its own.
@@ -203,8 +203,8 @@ public final class ImportedRun implements RunKind {
             Duration allRows = oneRun.multipliedBy(Math.max(1, limits.rows())).plus(RESTART_TIME);
             longest = Collections.max(List.of(longest, oneRun));
             if (!limits.isTimed()) {
-                shared = shared.plus(allRows);
-            } else if (limits.rows() == 0 && hasRows(check)) {
+                untimed = untimed.plus(allRows);
+            } else if (limits.rows() == 0 && hasRows(check)) { // the number of rows is not known
                 timed = timed.plus(CheckLimits.computingOfTimedTest(limits)).plus(oneRun);
             } else {
                 timed = timed.plus(allRows);
@@ -212,7 +212,7 @@ public final class ImportedRun implements RunKind {
         }
         Duration ofTask =
                 CheckLimits.computingOfTask(lab.limitFactor(), longest).plus(longest);
-        return timed.plus(Collections.min(List.of(shared, ofTask)));
+        return timed.plus(Collections.min(List.of(untimed, ofTask)));
     }
 
     private static boolean hasRows(CheckInfo check) {

@@ -82,8 +82,8 @@ public final class LabLibraries {
         });
     }
 
-    /** The classes plus the library classes that they use. The gate needs both to find inherited members. */
-    public SortedMap<String, byte[]> with(Map<String, byte[]> classes) {
+    /** A new map of the classes and the gated library classes they use. The gate needs both to resolve inheritance. */
+    public SortedMap<String, byte[]> addedTo(Map<String, byte[]> classes) {
         SortedMap<String, byte[]> all = gatedFor(classes);
         all.putAll(classes);
         return all;
@@ -94,7 +94,7 @@ public final class LabLibraries {
     }
 
     /** The library classes that {@code users} need, gated and counting their steps. */
-    synchronized SortedMap<String, byte[]> linkedFor(Map<String, byte[]> users) {
+    synchronized SortedMap<String, byte[]> runnableFor(Map<String, byte[]> users) {
         SortedMap<String, byte[]> used = gatedFor(users);
         used.replaceAll((name, bytes) -> stepCounting.computeIfAbsent(name, first -> {
             // The kit's code loads class constants, which came with Java 5.
@@ -119,12 +119,12 @@ public final class LabLibraries {
             });
             gated.putAll(rewritten);
         }
-        return reached(users, gated);
+        return reachedIn(users, gated);
     }
 
     /**
      * Removes line numbers, so that a report names the learner's line that called the library. Also raises the class
-     * version: the gate refuses old versions only so that members cannot share a field, and this lab has no members.
+     * version: the gate refuses old ones only so that simulated servers cannot share a field; this lab has no servers.
      */
     private static void prepareForGate(ClassNode type) {
         type.version = Opcodes.V17;
@@ -139,10 +139,10 @@ public final class LabLibraries {
 
     /** The unchanged library classes that {@code users} refer to, directly or indirectly. */
     SortedMap<String, byte[]> reachedFrom(Map<String, byte[]> users) {
-        return reached(users, originals);
+        return reachedIn(users, originals);
     }
 
-    private static SortedMap<String, byte[]> reached(Map<String, byte[]> users, Map<String, byte[]> library) {
+    private static SortedMap<String, byte[]> reachedIn(Map<String, byte[]> users, Map<String, byte[]> library) {
         SortedMap<String, byte[]> found = new TreeMap<>();
         Deque<byte[]> pending = new ArrayDeque<>(library.isEmpty() ? List.of() : users.values());
         Remapper names = new Remapper(Opcodes.ASM9) {

@@ -70,7 +70,7 @@ final class LinkedBench {
                 });
     }
 
-    /** Makes the next tests run on that implementation. Each implementation is linked only once. */
+    /** Makes the next tests run on that implementation. It is linked (joined with its libraries) only once. */
     void use(Implementation implementation) {
         CompiledSubject compiled = implementation.compiled();
         process.use(linked.computeIfAbsent(
@@ -80,9 +80,9 @@ final class LinkedBench {
                         SubmissionLinker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey))));
     }
 
-    private LinkedClasses link(Lab lab, Map<String, byte[]> own) {
-        LinkedClasses all = SubmissionLinker.link(lab, own, Map.of());
-        LabLibraries.ofOwnTests(lab).linkedFor(tests).forEach(all.classes()::putIfAbsent);
+    private LinkedClasses link(Lab lab, Map<String, byte[]> implementation) {
+        LinkedClasses all = SubmissionLinker.link(lab, implementation, Map.of());
+        LabLibraries.ofOwnTests(lab).runnableFor(tests).forEach(all.classes()::putIfAbsent);
         all.classes().replaceAll((name, bytes) -> mockable(bytes));
         return all;
     }

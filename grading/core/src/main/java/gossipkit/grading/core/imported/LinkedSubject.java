@@ -38,7 +38,7 @@ public final class LinkedSubject implements Instances {
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
 
-    /** A process that runs the checks of one imported lab. */
+    /** Where the checks of one imported lab run: a sandboxed process, or this one for {@link LocalChecks}. */
     public interface Sandbox extends AutoCloseable {
         /** The folder with the tests' resources, as the process sees it. */
         Path resources(boolean hidden);
@@ -53,7 +53,7 @@ public final class LinkedSubject implements Instances {
         void close();
     }
 
-    /** Links a submission with its libraries, to run in the sandbox or else in this process. */
+    /** Links a submission (adds the library classes that it needs), to run in the sandbox or else in this process. */
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
         this.classes = SubmissionLinker.link(
                 compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
@@ -62,7 +62,7 @@ public final class LinkedSubject implements Instances {
         this.isMutant = compiled.name().startsWith(KnownMutant.PREFIX);
     }
 
-    /** A changed copy in the same sandbox, or this subject if the change is empty. Only the first call computes it. */
+    /** A changed copy in the same sandbox, or this subject if {@code change} gives none. Later calls reuse it. */
     public LinkedSubject relinked(Function<CompiledSubject, Optional<CompiledSubject>> change) {
         if (relinked == null) {
             relinked = change.apply(compiled)

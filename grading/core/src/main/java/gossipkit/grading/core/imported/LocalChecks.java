@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs the checks of an imported lab in the grader's own process, without a sandbox. */
+/** Runs an imported lab's checks in the grader's own process, without a sandbox. A kill switch stops hung ones. */
 record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
     /** The kill switches for labs with a higher time limit. Each has a thread, so they are reused. */
     private static final Map<Duration, KillSwitch> BY_TIME_LIMIT = new HashMap<>();

@@ -51,7 +51,7 @@ final class MissingCodeExplainer {
         if (access.lookingAt()) {
             return access.group("member") + " is " + access.group("access") + " in " + access.group("owner") + ", so "
                     + caller + " cannot use it";
-        } else if (call.lookingAt() && !isOfLearner(call.group("owner"))) {
+        } else if (call.lookingAt() && !isLearnerType(call.group("owner"))) {
             return caller + " cannot call " + call.group("name")
                     + "(...) with the types that your code declares: compare your return types with the starter's";
         } else if (call.lookingAt()) {
@@ -76,16 +76,16 @@ final class MissingCodeExplainer {
         String name = symbol.group("name");
         String owner = ClassFiles.simpleName(Objects.toString(symbol.group("owner"), ""));
         String parameters = symbol.group("parameters");
-        if (!isOfLearner(owner)) {
-            // Without a dot before it, a name can only have come from the submission.
-            boolean standsAlone = !error.source().getCharContent(true).startsWith(".", error.position())
+        if (!isLearnerType(owner)) {
+            // An unknown name without a dot before it is one that the submission should have declared.
+            boolean isUndeclared = !error.source().getCharContent(true).startsWith(".", error.position())
                     && classes.values().stream()
                             .flatMap(MissingCodeExplainer::namesIn)
                             .noneMatch(name::equals);
             return missingClass(name)
                     .or(() -> Optional.of("your code does not declare " + name
                                     + typoHint(name, classes.values().stream().flatMap(MissingCodeExplainer::namesIn)))
-                            .filter(sentence -> standsAlone));
+                            .filter(sentence -> isUndeclared));
         }
         Stream<String> members = Stream.ofNullable(classes.get(owner)).flatMap(MissingCodeExplainer::namesIn);
         if (parameters != null) {
@@ -103,7 +103,7 @@ final class MissingCodeExplainer {
                 .filter(Objects::nonNull);
     }
 
-    private boolean isOfLearner(String simpleName) {
+    private boolean isLearnerType(String simpleName) {
         return classes.containsKey(simpleName) || isRequired(simpleName);
     }
 

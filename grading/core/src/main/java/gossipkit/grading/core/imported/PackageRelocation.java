@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Moves sources for an imported lab into the packages of its project, if they are in the kit's packages for that lab,
- * or in none. Lines keep their numbers.
+ * Moves sources for an imported lab into the packages of its project. A source moves if it has no package, or an "old"
+ * one: a package of the kit for that lab, or another that the project's outline lists. Lines keep their numbers.
  */
 public final class PackageRelocation {
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Removes private text from a teacher's files before learners get them: marked parts of documents, and comments. */
+/** Removes what learners must not get from a teacher's files: parts between {@link SolutionMarkers}, and comments. */
 public final class PrivateTextFilter {
 
     private static final Pattern DOCUMENT_OR_BUILD_FILE =
@@ -25,11 +25,11 @@ public final class PrivateTextFilter {
     }
 
     /** Removes the comments of marked parts that have no visible code. Other markers stay, to be reported as leaks. */
-    static String withoutMarkedComments(String path, String source, List<String> hidden) {
+    static String withoutMarkedComments(String path, String source, List<String> hiddenMembers) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (SolutionMarkers.Region region : SolutionMarkers.in(path, source)) {
-            if (hasVisibleCode(region, source, hidden)) {
+            if (hasVisibleCode(region, source, hiddenMembers)) {
                 continue;
             }
             text.append(source, copied, region.start())
@@ -41,10 +41,10 @@ public final class PrivateTextFilter {
         return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
     }
 
-    private static boolean hasVisibleCode(SolutionMarkers.Region region, String source, List<String> hidden) {
+    private static boolean hasVisibleCode(SolutionMarkers.Region region, String source, List<String> hiddenMembers) {
         return new SourceMembers(source)
                 .tokens().entrySet().stream()
-                        .filter(member -> hidden.stream()
+                        .filter(member -> hiddenMembers.stream()
                                 .noneMatch(
                                         name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
                         .flatMap(member -> member.getValue().stream())
@@ -52,8 +52,8 @@ public final class PrivateTextFilter {
     }
 
     /** The solution's source with the starter's comments and layout if their code matches, or else without comments. */
-    static String asInStarter(String source, String ofStarter) {
-        SourceMembers starter = new SourceMembers(ofStarter);
+    static String asInStarter(String source, String starterSource) {
+        SourceMembers starter = new SourceMembers(starterSource);
         String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
         return SourceNormalizer.ofJava(shared).equals(SourceNormalizer.ofJava(source))
                 ? shared

@@ -35,7 +35,7 @@ public final class ProjectBuild {
 
     private final ProjectSources sources;
     private final CardNode card;
-    private final SortedMap<String, byte[]> entries;
+    private final SortedMap<String, byte[]> entries; // the files of the built lab, by path; see Project
     private final Lab lab;
 
     private ProjectBuild(ProjectSources sources, JavaRelease release) {
@@ -63,7 +63,7 @@ public final class ProjectBuild {
             addTests(all, false);
         }
         card.get("exercise").get("items").entries().forEach(this::markClassesOf);
-        Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(withLibraries(all.classes())));
+        Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(filesToScanForLibraries(all.classes())));
         SimulatedEffects effects = SimulatedEffects.find(lab, reference, all.classes());
         if (effects.ofTests() == JdkSimulation.FILES) {
             libraries.add(TestLibrary.JIMFS.name());
@@ -138,7 +138,7 @@ public final class ProjectBuild {
         });
     }
 
-    private List<byte[]> withLibraries(Map<String, byte[]> tests) {
+    private List<byte[]> filesToScanForLibraries(Map<String, byte[]> tests) {
         List<byte[]> classes = new ArrayList<>(tests.values());
         // An unused import needs its library too.
         lab.project().tests(true).values().forEach(text -> classes.add(text.getBytes(StandardCharsets.UTF_8)));

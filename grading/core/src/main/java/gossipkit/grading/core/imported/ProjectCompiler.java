@@ -45,23 +45,23 @@ final class ProjectCompiler {
 
     /**
      * Returns the class files of the submission and the given files. Given code that needs something that the
-     * submission lacks is cut, so that the rest can be graded.
+     * submission lacks is cut, so that the rest can be graded. Unused imports that do not compile are removed.
      *
      * @param messages gets the errors of the first attempt, before anything is cut
      */
     SortedMap<String, byte[]> compile(CompilerMessages messages) throws Ungradable {
         SortedMap<String, String> own = ownFiles();
         MissingCodeExplainer missing = new MissingCodeExplainer(lab, List.of());
-        CompileErrorPruner given =
+        CompileErrorPruner pruner =
                 CompileErrorPruner.ofChecks(givenFiles(), error -> missing.explain(error, "a given file"));
         CompilerMessages latest = messages;
         while (true) {
             try {
-                return requireOwnPackages(compile(own, given.files(), latest));
+                return requireOwnPackages(compile(own, pruner.files(), latest));
             } catch (Ungradable why) {
-                boolean hasErrorInSubmission = latest.located().stream()
+                boolean isLearnersError = latest.located().stream()
                         .anyMatch(error -> own.containsKey(error.source().fileName()));
-                boolean canRetry = hasErrorInSubmission ? imports.removeFrom(own, latest) : given.cut(latest.located());
+                boolean canRetry = isLearnersError ? imports.removeFrom(own, latest) : pruner.cut(latest.located());
                 if (!canRetry) {
                     imports.correct(messages, latest);
                     sources.files().values().stream()

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** Reads the folder of an imported lab: the teacher's project, and the lab.yaml that gives each file a {@link FileRole}. */
 public final class ProjectFolder {
 
-    /** The prefix of {@code starterHash} if the teacher named the starter with {@code --starter}. */
+    /** The prefix of {@code starterHash} if the teacher supplied the starter with {@code --starter}. */
     public static final String NAMED_STARTER = "named-";
 
     private final Path root;
@@ -109,17 +109,17 @@ public final class ProjectFolder {
         return imported.find("testsOnly").map(CardNode::yesOrNo).orElse(false);
     }
 
-    /** Whether the teacher has named the starter, which makes all of it public. */
+    /** Whether the teacher supplied the starter with {@code --starter}, which makes all of it public. */
     public boolean hasNamedStarter() {
         return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
     }
 
-    /** The paths that the teacher has published: with an import option, or by an equal copy in the named starter. */
+    /** The paths that the teacher has published: with an import option, or by an equal copy in their own starter. */
     public Set<String> published() {
         return new TreeSet<>(imported.texts("published"));
     }
 
-    /** The text of a given file or a visible test, without its hidden members and private comments. */
+    /** The text of a given file or a visible test, without its hidden Java members and private comments. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
         List<String> types = SourceOutline.of(text).qualifiedTypes();
@@ -230,22 +230,21 @@ public final class ProjectFolder {
         Set<String> words = JavaLexer.words(
                 texts(FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE).values());
         CardNode name = card.get("exercise").get("class");
-        List<String> own = types(FileRole.LEARNER);
-        String main = own.stream()
+        List<String> learnerTypes = types(FileRole.LEARNER);
+        String main = learnerTypes.stream()
                 .filter(type -> ClassFiles.simpleName(type).equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.wrong("must be declared in one of the files under learner"));
-        // The bare flags say: not converted from an older release, and assertions are on.
         return new ProjectOutline(
                 main,
-                own.stream()
+                learnerTypes.stream()
                         .filter(type ->
                                 isTestsOnly() || type.equals(main) || words.contains(ClassFiles.simpleName(type)))
                         .toList(),
                 types(FileRole.GIVEN),
                 imported.texts("packages"),
-                false,
-                true,
+                false, // not converted from an older release
+                true, // assertions are on
                 imported.find("includeDisabled").map(CardNode::yesOrNo).orElse(false),
                 imported.find("isolateTests").map(CardNode::yesOrNo).orElse(false));
     }

@@ -36,8 +36,8 @@ public final class ProjectSources implements BundledLab {
     private final Path cardFile;
     private final String card;
     private final SortedMap<String, String> reference = new TreeMap<>();
-    private final SortedMap<String, byte[]> entries = new TreeMap<>();
-    private final Map<String, Path> origins = new HashMap<>();
+    private final SortedMap<String, byte[]> entries = new TreeMap<>(); // the files of the built lab, by path
+    private final Map<String, Path> fileBySourceName = new HashMap<>();
     private final Map<String, Path> fileByType = new HashMap<>();
     private final Set<String> markedNames = new TreeSet<>();
     private final ProjectOutline outline;
@@ -58,7 +58,7 @@ public final class ProjectSources implements BundledLab {
     /** Adds a file of the reference, under the name that mutants use. */
     public void addReference(String name, Path file) {
         reference.put(name, text(file));
-        origins.put(name, file);
+        fileBySourceName.put(name, file);
         registerTypes(file, reference.get(name));
     }
 
@@ -69,10 +69,10 @@ public final class ProjectSources implements BundledLab {
                 + source.publicType()
                         .map(type -> type + ".java")
                         .orElse(file.getFileName().toString());
-        while (!origins.getOrDefault(name, file).equals(file)) {
+        while (!fileBySourceName.getOrDefault(name, file).equals(file)) { // another file has this name
             name = "other/" + name;
         }
-        origins.put(name, file);
+        fileBySourceName.put(name, file);
         registerTypes(file, text);
         entries.put(folder.path(hidden) + name, text.getBytes(StandardCharsets.UTF_8));
     }
@@ -87,7 +87,6 @@ public final class ProjectSources implements BundledLab {
         }
     }
 
-    /** Adds a resource, a data file or a library. */
     public void addFile(Folder folder, boolean hidden, String name, Path file) {
         try {
             entries.put(
@@ -106,10 +105,10 @@ public final class ProjectSources implements BundledLab {
     public ProjectSources withHiddenChecks(String lab, List<Path> files) {
         Map<Path, String> texts = new LinkedHashMap<>();
         files.stream().filter(file -> file.toString().endsWith(".java")).forEach(file -> texts.put(file, text(file)));
-        List<String> own = texts.values().stream()
+        List<String> checkTypes = texts.values().stream()
                 .flatMap(text -> SourceOutline.of(text).types().stream())
                 .toList();
-        for (String type : own) {
+        for (String type : checkTypes) {
             if (fileByType.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
                 texts.replaceAll((file, text) -> JavaLexer.rename(text, type, CourseFolder.NAMESAKE + type));
             }
@@ -164,6 +163,6 @@ public final class ProjectSources implements BundledLab {
 
     /** Maps the name of a source in javac's messages to the teacher's file. */
     Path origin(String name) {
-        return origins.getOrDefault(name, Path.of(name));
+        return fileBySourceName.getOrDefault(name, Path.of(name));
     }
 }

@@ -28,21 +28,19 @@ public final class ReferenceCompiler {
     private static final String NAME = "the reference";
 
     private final Lab lab;
-    private final Function<String, Path> origins;
+    private final Function<String, Path> teacherFileOf;
 
     /**
-     * The tests as they compile with the reference.
-     *
-     * @param declarations what they need of the reference and of the given types
-     * @param fixedNames the lines of {@link ReservedNames}
+     * @param declarations what the tests need of the reference and of the given types
+     * @param fixedNames the names that a submission must not take over, as listed by {@link ReservedNames}
      */
     public record Tests(
             SortedMap<String, byte[]> classes, SortedMap<String, byte[]> declarations, SortedSet<String> fixedNames) {}
 
-    /** @param origins maps the name of a source to the teacher's file */
-    public ReferenceCompiler(Lab lab, Function<String, Path> origins) {
+    /** @param teacherFileOf maps the name of a source to the teacher's file */
+    public ReferenceCompiler(Lab lab, Function<String, Path> teacherFileOf) {
         this.lab = lab;
-        this.origins = origins;
+        this.teacherFileOf = teacherFileOf;
     }
 
     /** Compiles the reference and the given types, or throws a {@link UsageError}. */
@@ -113,7 +111,7 @@ public final class ReferenceCompiler {
             return new UsageError("the lab " + lab + " does not compile: " + why.reason());
         }
         CompilerMessages.Located first = errors.get(0);
-        return new UsageError(origins.apply(first.source().fileName().replace(ProjectCompiler.GIVEN, ""))
+        return new UsageError(teacherFileOf.apply(first.source().fileName().replace(ProjectCompiler.GIVEN, ""))
                 + ", line " + first.line() + ": does not compile: " + first.text()
                 + (errors.size() > 1 ? " (the first of " + errors.size() + " errors)" : "") + advice);
     }

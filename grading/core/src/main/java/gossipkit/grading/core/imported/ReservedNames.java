@@ -48,7 +48,7 @@ public final class ReservedNames {
     ReservedNames(Project project, List<String> lines) {
         this.project = project;
         this.lines = new TreeSet<>(lines);
-        // The traps that replace tests with compile errors are in this package.
+        // A test that does not compile is replaced by code that uses a class of this package.
         this.lines.add("gossipkit");
     }
 

@@ -34,7 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A sandboxed process that records and plays call sequences on an imported lab's classes, to suggest new tests. */
+/** A sandboxed process that records and plays sequences of calls to an imported lab's classes, to suggest tests. */
 public final class SequenceProcess implements AutoCloseable {
 
     private static final int BATCH_SIZE = 100;
@@ -45,7 +45,7 @@ public final class SequenceProcess implements AutoCloseable {
     private final Path jars;
     private LinkedSubject subject;
     private Duration cpuTimeAtStart;
-    private int lostProcesses;
+    private int lostProcesses; // those that crashed or hung
 
     SequenceProcess(TestProcess process, Path jars) {
         this.process = process;
@@ -110,7 +110,7 @@ public final class SequenceProcess implements AutoCloseable {
         return all;
     }
 
-    /** Plays at least the first sequence, and compares it with its expected results. Empty once {@link #hasGivenUp}. */
+    /** Plays the first sequence or more, and compares each with its expected results. Empty if {@link #hasGivenUp}. */
     public List<SequenceComparison> compareSome(List<Sequence> sequences, PlaySettings settings) {
         return playSome(
                 settings.alone() ? sequences.subList(0, 1) : sequences,

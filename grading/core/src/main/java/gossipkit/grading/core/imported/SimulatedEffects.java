@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 /** Which I/O (standard input, files) the grader simulates for the submissions and the tests of an imported lab. */
 public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTests) {
 
-    /** The index file in which a built lab stores both values. */
+    /** The index file in which the build of a lab stores what {@link #find} returned, for {@link #of} to read. */
     public static final String INDEX = "effects.txt";
 
+    /** Matches the JDK's file classes, and the kit's stand-ins for them in the package {@code remote.files}. */
     private static final String FILE_API =
             "java/io/File(?!NotFound|Descriptor)|java/nio/file/|/remote/files/(?!Resource)";
 
-    /** The effects that were found when the lab was built. */
     public static SimulatedEffects of(Lab lab) {
         List<String> names = lab.project().index(INDEX, false).orElseThrow();
         return new SimulatedEffects(JdkSimulation.valueOf(names.get(0)), JdkSimulation.valueOf(names.get(1)));
@@ -41,7 +41,7 @@ public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTest
         if (mention(all, FILE_API + "|/remote/files/")) {
             return new SimulatedEffects(JdkSimulation.FILES, JdkSimulation.FILES);
         }
-        // The tests of an old lab may pass the real file of a resource to any library.
+        // The tests of a lab from an older release may pass the real file of a resource to any library.
         String needsFiles = lab.project().isConverted()
                 ? "TempDir|createTemp|[tT]emporaryF(ile|older)"
                 : FILE_API + "|TemporaryFolder|CsvFileSource";
@@ -50,10 +50,10 @@ public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTest
     }
 
     /** Whether a class file, after its file access is redirected, contains a match of the regular expression. */
-    static boolean mention(Map<String, byte[]> classes, String names) {
+    static boolean mention(Map<String, byte[]> classes, String regex) {
         return classes.values().stream()
                 .map(bytes -> new String(JdkSimulation.FILES.in(bytes), StandardCharsets.ISO_8859_1))
-                .anyMatch(Pattern.compile(names).asPredicate());
+                .anyMatch(Pattern.compile(regex).asPredicate());
     }
 
     public List<String> lines() {

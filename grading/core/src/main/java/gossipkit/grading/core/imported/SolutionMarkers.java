@@ -8,7 +8,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the parts of a teacher's file that comments such as {@code BEGIN SOLUTION} mark as solution or hidden. */
+/**
+ * Finds the parts of a teacher's file that comments such as {@code BEGIN SOLUTION} mark as solution or hidden. A stub
+ * line, such as {@code // STUB: return 0;}, holds code for learners. RepoBee is a course tool with markers of its own.
+ */
 public final class SolutionMarkers {
 
     private static final String TOPIC = "(?:(?:MODEL |SAMPLE |REFERENCE )?SOLUTIONS?(?: CODE)?|STRIP|ANSWER|HIDE"
@@ -29,12 +32,7 @@ public final class SolutionMarkers {
     private final boolean isJava;
     private final List<Comment> comments = new ArrayList<>();
 
-    /**
-     * A marked part, with its markers.
-     *
-     * @param isSolution false if it is marked as hidden or private
-     * @param replacement what learners get in its place
-     */
+    /** A marked part with its markers: a solution, or else hidden or private. Learners get {@code replacement}. */
     public record Region(int start, int end, boolean isSolution, String replacement) {}
 
     /** {@code body} is the text without comment signs. {@code words} is also upper case, without punctuation. */
@@ -44,6 +42,7 @@ public final class SolutionMarkers {
             String body = match.group()
                     .replaceAll("^(?:/[/*]+|<!--|[#%-]+)|(?:\\*/|-->)$", "")
                     .strip();
+            // A title after ": " or " (" is no part of a marker in capitals.
             String words =
                     body.replaceFirst("(?s)(?<=[A-Z]{3})(?::\\s|\\s\\().*", "").replaceAll("[^\\p{L}\\p{N}]+", " ");
             return new Comment(match.start(), match.end(), body, words.strip().toUpperCase(Locale.ROOT));
@@ -92,7 +91,7 @@ public final class SolutionMarkers {
             copied = region.end();
             int line = left.lastIndexOf("\n") + 1;
             int next = text.indexOf('\n', copied) + 1;
-            if (next > 0 && (left.substring(line) + text.substring(copied, next)).isBlank()) {
+            if (next > 0 && (left.substring(line) + text.substring(copied, next)).isBlank()) { // drop the emptied line
                 left.setLength(line);
                 copied = next;
             }
@@ -142,19 +141,19 @@ public final class SolutionMarkers {
     /** The index of the marker that closes the part opened just before the comment at {@code from}, or -1. */
     private int closingMarkerIndex(int from) {
         int depth = 1;
-        int first = -1;
+        int firstClosing = -1;
         for (int i = from; i < comments.size(); i++) {
             if (comments.get(i).is(OPENS)) {
                 depth++;
             } else if (comments.get(i).is("(?:" + CLOSES + ")(?: .*)?")) {
-                first = first < 0 ? i : first;
+                firstClosing = firstClosing < 0 ? i : firstClosing;
                 if (--depth == 0) {
                     return i;
                 }
             }
         }
         // The courses' own tools ignore an opening marker that is repeated by mistake.
-        return first;
+        return firstClosing;
     }
 
     /** What learners get for a marked part: the text after a RepoBee REPLACE-WITH marker, or else its stub lines. */
@@ -184,6 +183,7 @@ public final class SolutionMarkers {
             return "";
         }
         String code = stub.group(1);
+        // Code ends in ";" or a brace, or is a comment. In a file with an opening marker, weaker signs are enough.
         boolean isCode = code.matches("(?s).*[;{}]\\s*(?:/[/*].*)?|/[/*].*")
                 || (comment.body().startsWith("STUB") || code.matches("(?s)(?![A-Z]{2}).*[(=@].*"))
                         && comments.stream().anyMatch(other -> other.is(OPENS));

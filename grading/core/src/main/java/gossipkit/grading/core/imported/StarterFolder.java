@@ -30,7 +30,7 @@ public final class StarterFolder {
         return files;
     }
 
-    /** Whether a path begins with a folder such as {@code solution} or {@code starter}. */
+    /** Whether a path begins with a "version" of the project: a folder such as {@code solution} or {@code starter}. */
     public static boolean isInVersion(String path) {
         return STARTER_OR_SOLUTION_FOLDER.matcher(path).find();
     }

@@ -22,8 +22,8 @@ public final class SubmissionLinker {
 
     /** Adds step counting to gated or trusted classes, and the library classes that they or the tests use. */
     public static LinkedClasses link(Lab lab, Map<String, byte[]> own, Map<String, byte[]> tests) {
-        SortedMap<String, byte[]> classes = LabLibraries.of(lab).linkedFor(own);
-        classes.putAll(LabLibraries.of(lab).linkedFor(tests));
+        SortedMap<String, byte[]> classes = LabLibraries.of(lab).runnableFor(own);
+        classes.putAll(LabLibraries.of(lab).runnableFor(tests));
         JdkSimulation simulated = SimulatedEffects.of(lab).ofSubmissions();
         own.forEach((name, bytes) -> classes.put(name, Instrumentation.counted(simulated.in(bytes))));
         ProjectOutline outline = lab.project().outline();

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Gets the result of one check of an imported lab by running its whole test class, since JUnit tests may share static
- * fields. The subject caches the other checks' results. If a test is stopped, the class runs again without it.
+ * fields. The subject caches the other checks' results. If a test is cut off, the class runs again without it.
  */
 public final class TestClassRun {
     private final CheckInfo check;
@@ -31,7 +31,7 @@ public final class TestClassRun {
     private final Function<CheckInfo, CallLimits> limits;
     private final Map<CheckRequest, CheckAnswer> cachedAnswers;
     private CheckRequest running;
-    private boolean hasBegun;
+    private boolean hasBegun; // whether any test of the current execution has started
     private boolean traced;
 
     /** The limits apply to each test of the class. */
@@ -122,6 +122,7 @@ public final class TestClassRun {
                 && !isCutOff(cachedAnswers.get(request(other, other.hidden(), 0).untraced()));
     }
 
+    /** Whether the test was stopped before it could clean up for the next one. False for null: no answer. */
     private static boolean isCutOff(CheckAnswer answer) {
         return answer != null && answer.ending().kind().isCutOff();
     }
@@ -184,7 +185,7 @@ public final class TestClassRun {
 
     /** The request holds only a hash of the grade's seed, which does not reveal the seed of any other check. */
     private CheckRequest request(CheckInfo one, boolean hidden, int shrinkTries) {
-        Subject.bind(null, seed);
+        Subject.bind(null, seed); // only so that seedFor works; no object is made
         return new CheckRequest(
                 one.testName(),
                 Subject.seedFor(one.id()),

@@ -37,10 +37,10 @@ final class TestHostArchive {
     private static final int CACHED_MAX = 8;
 
     private final Path jars;
-    private final Path file;
-    private final Path cached;
+    private final Path file; // the archive that the processes use
+    private final Path cached; // its copy in the user's cache
 
-    /** Puts the cached archive beside a folder of jars, if there is one. */
+    /** If the cache has an archive for these jars, copies it next to their folder. */
     TestHostArchive(Path jars, Path cache) throws IOException {
         this.jars = jars;
         this.file = jars.resolveSibling(HostArchive.FILE);
@@ -66,9 +66,8 @@ final class TestHostArchive {
     }
 
     /**
-     * Writes the archive if it is missing and the sandbox can use it.
-     *
-     * @param training runs trusted code in the process that the given command starts
+     * Writes the archive if it is missing and the sandbox can use it. To find the classes for it, {@code training} runs
+     * trusted code in the process that the given command starts.
      */
     void write(Box box, Consumer<List<String>> training) throws IOException {
         // On Java 17, Mockito's spies can crash a process that uses an archive.

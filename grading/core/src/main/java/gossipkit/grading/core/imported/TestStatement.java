@@ -28,8 +28,8 @@ final class TestStatement {
         List<String> paths = sources.keySet().stream()
                 .filter(path -> ("/" + path).endsWith("/" + found.group(1)))
                 .toList();
-        String beside = check.type().getName().replace('.', '/').replaceFirst("[^/]*$", "") + found.group(1);
-        return Optional.ofNullable(sources.get(paths.size() == 1 ? paths.get(0) : beside))
+        String inPackage = check.type().getName().replace('.', '/').replaceFirst("[^/]*$", "") + found.group(1);
+        return Optional.ofNullable(sources.get(paths.size() == 1 ? paths.get(0) : inPackage))
                 .flatMap(source -> at(source.lines().toList(), Integer.parseInt(found.group(2))));
     }
 

@@ -23,7 +23,10 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Reads the timeout of an imported test from its class files, in milliseconds. Empty means none, or unreadable. */
+/**
+ * Reads the timeout of an imported test from its class files, in milliseconds. An empty result means none, or one that
+ * is unreadable, such as a computed one. In a stream or list, an empty element always means unreadable.
+ */
 final class TimeoutReader {
 
     private static final long MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
@@ -132,7 +135,7 @@ final class TimeoutReader {
     }
 
     private static boolean makesLambdaOrMessage(AbstractInsnNode instruction) {
-        int opcode = instruction.getOpcode();
+        int opcode = instruction.getOpcode(); // LDC to ALOAD push a constant or a local variable
         return opcode >= Opcodes.LDC && opcode <= Opcodes.ALOAD || opcode == Opcodes.INVOKEDYNAMIC;
     }
 

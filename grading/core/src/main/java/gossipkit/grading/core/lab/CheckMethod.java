@@ -72,7 +72,7 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
                 .collect(Collectors.joining("-", task() + ".", ""));
     }
 
-    /** Whether it comes from a contract: an abstract class or an interface that other classes may use too. */
+    /** Whether the check comes from a contract: an abstract class or interface that other classes may use too. */
     boolean isInherited() {
         Class<?> enclosing = type;
         for (Class<?> inner : nested) {

@@ -79,7 +79,7 @@ public record CourseTerms(
         return dropped.contains(check) || drops(CheckInfo.taskOf(check));
     }
 
-    /** The ids of the checks that are dropped from graded tasks and from the guarantees. None is hidden. */
+    /** The ids of the checks that are dropped one by one; only their ids have a dot. None is hidden. */
     public List<String> droppedChecks() {
         return dropped.stream().filter(id -> id.contains(".")).toList();
     }
@@ -95,8 +95,8 @@ public record CourseTerms(
         return hints.orElse(number) >= number;
     }
 
-    public List<String> allowed(List<String> all) {
-        return all.stream().limit(hints.orElse(all.size())).toList();
+    public List<String> allowed(List<String> allHints) {
+        return allHints.stream().limit(hints.orElse(allHints.size())).toList();
     }
 
     /** {@code Distributed Systems, due 2027-03-01}; empty if there is neither a name nor a deadline. */

@@ -36,6 +36,7 @@ final class DirectCallPolicy {
     private static final Pattern NEEDS_ENGINE = Pattern.compile(
             "net/jqwik/api/(lifecycle|statistics|footnotes|domains|sessions|state|stateful)/|\\x06sample|\\x0csampleStream");
 
+    /** The checks that a release has shipped. They are trusted, so {@link #decide} tests them less. */
     private static final Set<String> RELEASED_CHECKS =
             Resource.text(DirectCallPolicy.class, "released-checks.txt").lines().collect(Collectors.toSet());
 

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
  *
  * @param check the id of the check that decides whether the guarantee holds
  * @param sentence such as {@code no write is lost}
- * @param laterTasks tasks that a pass does not need. Each has a further check of the guarantee that uses the task's
- *     operations, and does not affect the pass
+ * @param laterTasks tasks that a pass does not need. For each, a further check tests the guarantee with that task's
+ *     operations. That check does not affect the pass
  * @param dependsOn the rules and clauses whose violation can break the guarantee
  */
 public record Guarantee(String check, String sentence, List<Item> laterTasks, List<String> dependsOn) {
@@ -33,7 +33,7 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return Stream.concat(checks(), Stream.of(checkAtScale()));
     }
 
-    Guarantee withoutDroppedRuns(CourseTerms terms) {
+    Guarantee withoutDroppedLaterTasks(CourseTerms terms) {
         return new Guarantee(
                 check,
                 sentence,

@@ -98,7 +98,7 @@ public record Lab(
                 over,
                 guarantees.stream()
                         .filter(one -> !others.dropsCheck(one.check()))
-                        .map(one -> one.withoutDroppedRuns(others))
+                        .map(one -> one.withoutDroppedLaterTasks(others))
                         .toList(),
                 mistakes,
                 essential,

@@ -57,10 +57,10 @@ final class LabSettings {
         // A task is dropped by giving it 0 points.
         dropped.removeIf(item -> points.get(item) > 0);
         Prerequisites prerequisites = Prerequisites.of(original);
-        boolean guarantees = find(keys, GUARANTEES)
+        boolean keepsGuarantees = find(keys, GUARANTEES)
                 .map(CardNode::yesOrNo)
                 .orElse(prerequisites.ofGuarantees().stream().map(Item::id).noneMatch(dropped::contains));
-        if (!guarantees && !original.guarantees().isEmpty()) {
+        if (!keepsGuarantees && !original.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
         find(keys, DroppedChecks.KEY).ifPresent(list -> dropped.addAll(DroppedChecks.read(list, original, dropped)));
@@ -153,6 +153,7 @@ final class LabSettings {
         return node.yesOrNo();
     }
 
+    /** The shares of the final mark, such as {@code essay: 10}. These are not the {@link Part}s of a lab. */
     private static Map<String, Integer> parts(CardNode all) {
         Map<String, Integer> parts = new LinkedHashMap<>();
         all.entries().forEach((name, node) -> {

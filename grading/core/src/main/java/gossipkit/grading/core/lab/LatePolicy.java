@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Optional<Integer> maxDays) {
 
-    /** The policy for late days that an instructor enters, if the course has none. */
+    /** Applies if the course has no policy, but an instructor enters late days by hand. */
     public static final LatePolicy DEFAULT = new LatePolicy(Duration.ZERO, BigDecimal.TEN, false, Optional.empty());
 
     private static final String GRACE = "grace";

@@ -13,7 +13,7 @@ public final class Prerequisites {
     private static final String GUARANTEES = "guarantees";
 
     private final Lab lab;
-    private final Map<String, List<Item>> needs = new HashMap<>();
+    private final Map<String, List<Item>> needs = new HashMap<>(); // by GUARANTEES, or by a mistake's letter
 
     /** @throws UsageError if {@code lab.yaml} names a task or a mistake that the lab does not have */
     Prerequisites(Lab lab, CardNode labYaml) {

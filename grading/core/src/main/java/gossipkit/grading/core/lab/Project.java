@@ -57,7 +57,7 @@ public final class Project {
         return empty;
     }
 
-    /** This project, or an empty one for a converted lab, which is handed out in the kit's modules instead. */
+    /** This project, or an empty one if {@link #isConverted}: such a lab is handed out in the kit's modules. */
     public Project handedOut() {
         return isConverted() ? EMPTY : this;
     }

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Parses a YAML file of lines such as {@code key: value}. A parser names the line where it gives up, which is often
- * after the mistake; this class names the line of the mistake.
+ * after the mistake; this class names the line of the mistake. Lines count from 0 here, and from 1 in messages.
  */
 public final class YamlText {
 
@@ -95,16 +95,16 @@ public final class YamlText {
 
     /** A line without a proper colon is parsed as a string, so the parser fails only on the next line. */
     private Optional<UsageError> typoUpTo(int line) {
-        List<Integer> earlier = IntStream.range(0, Math.min(line, lines.size()))
+        List<Integer> contentLinesAbove = IntStream.range(0, Math.min(line, lines.size()))
                 .filter(one -> !lines.get(one).strip().matches("(#.*|---)?"))
                 .boxed()
                 .toList();
-        if (earlier.isEmpty()) {
+        if (contentLinesAbove.isEmpty()) {
             return typoIn(line);
         }
-        int previous = earlier.get(earlier.size() - 1);
+        int previous = contentLinesAbove.get(contentLinesAbove.size() - 1);
         boolean sameLevel = line < lines.size() && indent(previous) == indent(line);
-        return typoIn(earlier.get(0))
+        return typoIn(contentLinesAbove.get(0))
                 .or(() -> sameLevel ? typoIn(previous) : Optional.empty())
                 .or(() -> typoIn(line));
     }

@@ -82,12 +82,12 @@ public final class Instrumentation {
                         .forEach(marks -> marks.removeIf(mark -> mark.desc.matches(".*/(Disabled|Ignore);"))));
     }
 
-    /** Makes a test class report its calls to the {@link CallMeter}, and take its seeds from the run. */
+    /** Makes a test class report its calls to the {@link CallMeter}, and take its seeds from {@link CheckRunner}. */
     public static byte[] metered(byte[] classFile) {
         return ClassFiles.edited(
                 classFile,
                 type -> type.methods.forEach(method -> {
-                    // With @Check, a property would get another seed, but only in the grader's process.
+                    // Removes @Check, which would give a property another seed, but only in the grader's process.
                     Optional.ofNullable(method.visibleAnnotations)
                             .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
                     reportCalls(method.instructions, type.sourceFile);

@@ -17,14 +17,14 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Finds and calls the static methods that simulate JDK members. Each names its members with {@link Replaces}. */
+/** Finds the static methods that {@link Replaces} marks as simulating JDK methods or fields, and emits their calls. */
 final class JdkReplacements {
 
     /** An {@code Object} parameter matches these types, so that one method can replace several overloads. */
     private static final Set<String> PASSED_AS_OBJECT =
             Set.of("java.lang.String", "java.io.File", "java.nio.charset.Charset");
 
-    private final Map<String, List<Method>> byMember = new HashMap<>();
+    private final Map<String, List<Method>> byJdkName = new HashMap<>();
 
     JdkReplacements(List<Class<?>> classes) {
         classes.stream().flatMap(type -> Stream.of(type.getMethods())).forEach(this::add);
@@ -32,14 +32,14 @@ final class JdkReplacements {
 
     private void add(Method method) {
         for (Replaces replaces : method.getAnnotationsByType(Replaces.class)) {
-            for (String member : replaces.value()) {
-                byMember.computeIfAbsent(member, first -> new ArrayList<>()).add(method);
+            for (String jdkName : replaces.value()) {
+                byJdkName.computeIfAbsent(jdkName, first -> new ArrayList<>()).add(method);
             }
         }
     }
 
     Optional<Method> find(String owner, String name, String descriptor, boolean hasReceiver) {
-        return byMember.getOrDefault(owner + "." + name, List.of()).stream()
+        return byJdkName.getOrDefault(owner + "." + name, List.of()).stream()
                 .filter(method -> fits(method, Type.getArgumentTypes(descriptor), hasReceiver ? 1 : 0))
                 .findFirst();
     }

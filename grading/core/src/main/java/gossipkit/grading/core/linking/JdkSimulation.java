@@ -69,9 +69,9 @@ public enum JdkSimulation {
 
     /** The names of the kit's classes that rewritten code uses, which the gate must allow. */
     public List<String> types() {
-        Stream<Class<?>> more =
+        Stream<Class<?>> fileTypes =
                 this == FILES ? Stream.of(MemoryFile.class, SeekableFile.class, MemoryTempDir.class) : Stream.empty();
-        return Stream.concat(simulations.stream(), more).map(Class::getName).toList();
+        return Stream.concat(simulations.stream(), fileTypes).map(Class::getName).toList();
     }
 
     /** Extends the gate to allow the JDK types that these simulations need. */
@@ -95,7 +95,7 @@ public enum JdkSimulation {
         return new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, types));
     }
 
-    /** Each {@code now} of java.time has an overload that takes a clock. */
+    /** Calls the overload of java.time's {@code now} that takes a clock. {@code type} is the original descriptor. */
     private static void callWithClock(MethodVisitor code, String owner, String type) {
         int result = type.indexOf(')') + 1;
         String jdk = Type.getInternalName(RepeatableJdk.class);

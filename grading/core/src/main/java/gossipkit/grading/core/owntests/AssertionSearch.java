@@ -43,7 +43,7 @@ final class AssertionSearch {
     private final Map<String, Set<String>> supertypeCache = new HashMap<>();
     private final Set<String> underTest = new HashSet<>();
 
-    /** @param given the top-level classes among those of the reference that are not under test */
+    /** @param given the names of the reference's given top-level classes. Its other classes are the code under test */
     AssertionSearch(Collection<ClassNode> tests, Map<String, byte[]> reference, List<String> given) {
         this.tests = tests;
         reference.forEach((name, bytes) -> {
@@ -69,7 +69,7 @@ final class AssertionSearch {
                 .anyMatch(this::asserts);
     }
 
-    /** JUnit calls fixtures such as {@code @AfterEach}, overriding methods, and the sources of arguments. */
+    /** JUnit calls fixtures such as {@code @AfterEach}, overrides, and argument sources (which return objects). */
     private static boolean mayBeCalledByLibrary(ClassNode type, MethodNode method) {
         boolean mayOverride = hasSupertype(type) && (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0;
         return (method.access & Opcodes.ACC_SYNTHETIC) == 0

@@ -21,7 +21,7 @@ final class CallSession implements TestProcess.Answers, AutoCloseable {
             Limits.MEMORY_MEGABYTES);
 
     private static final long BYTES_MAX = (long) Limits.MEMORY_MEGABYTES << 20;
-    private static final int CALLS_BETWEEN_READINGS = 16;
+    private static final int CALLS_PER_CPU_READING = 16;
 
     private final Implementation implementation;
     private final int callsMax;
@@ -44,7 +44,7 @@ final class CallSession implements TestProcess.Answers, AutoCloseable {
     public Optional<byte[]> to(byte[] call) throws IOException {
         calls++;
         stopped |= calls > callsMax
-                || calls % CALLS_BETWEEN_READINGS == 0 && cpuTime.get().compareTo(cpuDeadline) > 0;
+                || calls % CALLS_PER_CPU_READING == 0 && cpuTime.get().compareTo(cpuDeadline) > 0;
         if (stopped) {
             return Optional.empty();
         }

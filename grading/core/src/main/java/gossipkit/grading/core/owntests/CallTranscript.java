@@ -17,7 +17,7 @@ final class CallTranscript {
     /** A longer transcript is not kept: the test then runs on every implementation. */
     private static final long BYTES_MAX = 32 << 20;
 
-    /** A call begins with its kind and the member's number, which depends on the garbage collector. */
+    /** A call begins with its kind and the called object's number. The hash skips the number: it depends on the GC. */
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     private record Exchange(byte[] call, byte[] answer) {}

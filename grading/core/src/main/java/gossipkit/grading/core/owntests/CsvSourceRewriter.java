@@ -19,17 +19,17 @@ import org.objectweb.asm.tree.ClassNode;
 /** Makes each {@code @CsvFileSource} of a learner's tests read a {@link DataFileClass}, so that JUnit opens no real file. */
 final class CsvSourceRewriter {
 
-    private static final String SOURCE = "Lorg/junit/jupiter/params/provider/CsvFileSource";
+    private static final String CSV_SOURCE = "Lorg/junit/jupiter/params/provider/CsvFileSource";
 
     private final SubjectSources sources;
-    private final Map<String, byte[]> handedIn;
-    private final Map<String, byte[]> handedOut;
+    private final Map<String, byte[]> learnerData;
+    private final Map<String, byte[]> givenData;
     private final SortedMap<String, byte[]> classes = new TreeMap<>();
 
     private CsvSourceRewriter(SubjectSources sources) {
         this.sources = sources;
-        this.handedIn = sources.data();
-        this.handedOut = sources.lab().project().checkFiles(false);
+        this.learnerData = sources.data();
+        this.givenData = sources.lab().project().checkFiles(false);
     }
 
     /** Adds each data file that the tests name to their classes. */
@@ -47,11 +47,11 @@ final class CsvSourceRewriter {
                 .forEach(annotation -> redirect(annotation, type));
     }
 
-    /** Keeps JUnit's order: the resources first, and then the files. */
+    /** Also handles {@code @CsvFileSources}, which holds repeats. Keeps JUnit's order: resources first, then files. */
     private void redirect(AnnotationNode source, ClassNode type) {
-        if (source.desc.equals(SOURCE + "s;")) {
+        if (source.desc.equals(CSV_SOURCE + "s;")) {
             ((List<?>) source.values.get(1)).forEach(one -> redirect((AnnotationNode) one, type));
-        } else if (source.desc.equals(SOURCE + ";") && source.values != null) {
+        } else if (source.desc.equals(CSV_SOURCE + ";") && source.values != null) {
             String project = sources.files().keySet().stream()
                     .filter(path -> ("/" + path).endsWith("/" + type.sourceFile))
                     .map(SubjectSources::projectOf)
@@ -81,8 +81,8 @@ final class CsvSourceRewriter {
 
     /** Adds a data file to the classes, and returns its new name. A missing file keeps its name, for the message. */
     private String embed(String name, String path) {
-        return bestMatch(handedIn, path)
-                .or(() -> bestMatch(handedOut, path))
+        return bestMatch(learnerData, path)
+                .or(() -> bestMatch(givenData, path))
                 .map(content -> DataFileClass.add(content, classes))
                 .orElse(name);
     }
@@ -96,6 +96,7 @@ final class CsvSourceRewriter {
                 .map(files::get);
     }
 
+    /** Counts equal names at the end. {@code wanted} may have backslashes, doubled slashes and {@code ./} in it. */
     private static long commonSuffixLength(String path, String wanted) {
         String[] one = path.split("/");
         String[] other = wanted.split("[/\\\\](\\.?[/\\\\])*+");

@@ -36,7 +36,7 @@ final class GuessDetector {
     private final SingleTestRunner runs;
     private final TestBench bench;
     private final TestRounds rounds;
-    private final Map<Sequence, Test> wrong = new LinkedHashMap<>();
+    private final Map<Sequence, Test> wrongTests = new LinkedHashMap<>();
     private final Map<Implementation, List<Test>> killers = new LinkedHashMap<>();
     private final Map<Test, Long> callHashes = new HashMap<>();
     private final List<Dispute> disputes = new ArrayList<>();
@@ -49,7 +49,7 @@ final class GuessDetector {
     }
 
     void addFailingOnReference(Test test, Sequence failed) {
-        wrong.put(failed, test);
+        wrongTests.put(failed, test);
     }
 
     void addKills(Test test, CallTranscript onReference, Set<Implementation> mutants) {
@@ -58,17 +58,17 @@ final class GuessDetector {
                 killers.computeIfAbsent(mutant, first -> new ArrayList<>()).add(test));
     }
 
-    /** Runs the wrong tests on the killed mutants. A hunt is exempt: learners can see its only mutant. */
+    /** Runs the tests that the reference fails on the killed mutants. A hunt is exempt: its one mutant is visible. */
     void search() throws TestRejectedException {
         if (bench.wrong().size() > 1 && !killers.isEmpty()) {
-            for (Map.Entry<Sequence, Test> next : wrong.entrySet()) {
-                search(next.getKey(), next.getValue());
+            for (Map.Entry<Sequence, Test> next : wrongTests.entrySet()) {
+                addDisputes(next.getKey(), next.getValue());
             }
         }
     }
 
     /** Records the disputes of one wrong test. Like a kill, a dispute must hold with two seeds. */
-    private void search(Sequence sequence, Test test) throws TestRejectedException {
+    private void addDisputes(Sequence sequence, Test test) throws TestRejectedException {
         limitHits = 0;
         Run main = runs.run(sequence, bench.original(), rounds.main());
         Run last = runs.run(sequence, bench.original(), rounds.last());
@@ -113,16 +113,16 @@ final class GuessDetector {
      */
     List<Implementation> forfeitedBy(Test killer) {
         long disputed = countDistinct(disputes.stream(), Dispute::mutant);
-        long wrongTests =
+        long wrongCases =
                 countDistinct(disputes.stream(), one -> one.wrong().method().id() + one.row());
         boolean halfOfKills = 2 * disputed >= killers.size();
-        boolean guesses = disputed > DISPUTED_TOLERATED
+        boolean seemsToGuess = disputed > DISPUTED_TOLERATED
                 ? halfOfKills || 3 * disputed >= bench.wrong().size()
-                : halfOfKills && wrongTests > WRONG_TESTS_TOLERATED;
+                : halfOfKills && wrongCases > WRONG_TESTS_TOLERATED;
         boolean assertsBothWays = countDistinct(disputes.stream().filter(Dispute::sameCalls), Dispute::wrong) > 1
                 || countDistinct(disputes.stream().filter(Dispute::sameCalls), Dispute::mutant) > DISPUTED_TOLERATED;
         return disputesOf(killer)
-                .filter(dispute -> guesses || assertsBothWays && dispute.sameCalls())
+                .filter(dispute -> seemsToGuess || assertsBothWays && dispute.sameCalls())
                 .map(Dispute::mutant)
                 .distinct()
                 .toList();

@@ -36,7 +36,7 @@ public final class Implementation {
         return compiled;
     }
 
-    /** @param runSecret the secret seed for the members that are created from now on */
+    /** @param runSecret the secret seed for the randomness and the disguise of members that are created from now on */
     void beginRun(long runSecret) {
         secretSeed = runSecret;
     }

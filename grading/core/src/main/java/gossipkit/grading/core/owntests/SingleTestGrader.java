@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Grades one learner's test. It must pass on all correct implementations, and kills the mutants it always fails on. */
+/**
+ * Grades one test of a learner. It must pass on all correct implementations, and kills the mutants it always fails on.
+ * Call {@link #findKills}, {@link #finish}, then {@link #confirm}. A mutant is "reached" if it answers one of the
+ * test's calls differently from the reference, but is not killed.
+ */
 final class SingleTestGrader {
 
     /** After a test hits a limit on this many mutants, it waits until the other tests have had their time. */
@@ -76,9 +80,9 @@ final class SingleTestGrader {
         return untried.size();
     }
 
-    private void tryMutants(int stopsMax) {
+    private void tryMutants(int limitHitsMax) {
         try {
-            for (; !untried.isEmpty() && limitHits < stopsMax; untried.remove()) {
+            for (; !untried.isEmpty() && limitHits < limitHitsMax; untried.remove()) {
                 if (!runs.answersAlike(referenceRun, untried.element(), rounds.main())) {
                     tryOn(untried.element());
                 }
@@ -100,12 +104,12 @@ final class SingleTestGrader {
         if (test.method().sequential() || test.earlier().isEmpty() || outcome(first) != Outcome.FAILED) {
             return first;
         }
-        Sequence longer = runs.afterEarlierTests(test, reference, rounds.first());
-        TestResult after = runs.run(longer, reference, rounds.first()).result();
+        Sequence withEarlier = runs.afterEarlierTests(test, reference, rounds.first());
+        TestResult after = runs.run(withEarlier, reference, rounds.first()).result();
         if (after.wasStopped() || after.equals(first.result())) {
             return first;
         }
-        sequence = longer;
+        sequence = withEarlier;
         return runOnReference(reference, rounds.first());
     }
 
@@ -155,6 +159,7 @@ final class SingleTestGrader {
      * @throws TestRejectedException if the test fails on the original
      */
     void confirm(List<Implementation> mutants, int tests, boolean inNewJvms) throws TestRejectedException {
+        // Each new start is another attempt to guess the order of runs, so the odds must allow for more attempts.
         List<Implementation> remaining = new ArrayList<>(mutants);
         for (int attempts = tests; !remaining.isEmpty(); attempts = tests * mutants.size()) {
             Optional<Implementation> failed = firstUnconfirmed(remaining, attempts, inNewJvms);

@@ -30,14 +30,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Inspects the class files of a learner's tests for source lines, forbidden types and traps. A trap is a call that the
- * kit has put in place of forbidden or broken code; it throws when reached.
+ * Inspects the class files of a learner's tests for source lines, assertions, static state, forbidden types and traps.
+ * A trap is a call that the kit has put in place of forbidden or broken code; it throws when reached.
  */
 final class TestBytecode {
 
     private static final Pattern TYPE_DESCRIPTOR = Pattern.compile("L([^;]+);");
 
-    /** The gate makes a forbidden annotation invisible. That changes a test only if an engine would act on it. */
+    /** The gate makes a forbidden annotation invisible. That changes a test only if JUnit or jqwik would act on it. */
     private static final Pattern OF_ENGINE = Pattern.compile("/(org/junit/(jupiter|experimental/theories)|net/jqwik)/");
 
     private final Map<String, ClassNode> classes = new TreeMap<>();
@@ -46,6 +46,7 @@ final class TestBytecode {
 
     TestBytecode(SubjectSources sources, CompiledTests tests) {
         this.sources = sources;
+        // This remapper renames nothing. It is only a short way to see the owner of each method that is named.
         Remapper calls = new Remapper(Opcodes.ASM9) {
             @Override
             public String mapMethodName(String owner, String name, String descriptor) {

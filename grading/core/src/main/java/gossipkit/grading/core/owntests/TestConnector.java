@@ -18,7 +18,7 @@ public interface TestConnector {
         return lab.choose(TestConnector.class, new TestConnector() {});
     }
 
-    /** The host that answers the tests' calls in the grader's process; empty if they run the code themselves. */
+    /** Runs the implementation in the grader's process, for the tests to call. Empty if their own process runs it. */
     default Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret)
             throws ReflectiveOperationException {
         Part part = compiled.lab().exercise();

@@ -21,7 +21,7 @@ final class TestList {
 
     /**
      * @param name its class without the package, and its method
-     * @param earlier the tests of its class that its engine would run before it
+     * @param earlier the tests of its class that its engine, such as JUnit Jupiter or jqwik, would run before it
      */
     record Test(String name, TestMethod method, List<TestMethod> earlier) {
 
@@ -36,13 +36,13 @@ final class TestList {
 
     TestList(TestBytecode code, TestProcess process) {
         this.code = code;
-        List<List<TestMethod>> ofClasses =
+        List<List<TestMethod>> methodsByClass =
                 code.classNames().stream().map(process::find).toList();
         Set<String> seen = new HashSet<>();
         Set<String> runnableDeclarations = new HashSet<>();
-        for (List<TestMethod> ofClass : ofClasses) {
+        for (List<TestMethod> classMethods : methodsByClass) {
             List<TestMethod> earlier = new ArrayList<>();
-            for (TestMethod method : ofClass) {
+            for (TestMethod method : classMethods) {
                 if (!method.id().isEmpty() && seen.add(signature(method.className(), method))) {
                     runnableDeclarations.add(signature(method.declaringClass(), method));
                     add(method, earlier);
@@ -50,7 +50,7 @@ final class TestList {
             }
         }
         // A method without an id cannot run. Report it, unless it runs in a subclass.
-        ofClasses.stream()
+        methodsByClass.stream()
                 .flatMap(List::stream)
                 .filter(method -> !runnableDeclarations.contains(signature(method.declaringClass(), method)))
                 .filter(method -> method.id().isEmpty())
@@ -69,10 +69,10 @@ final class TestList {
             leaveOut(method, Verdict.NOT_FOUND, method.problem());
         } else {
             String name = uniqueName(method);
-            List<TestMethod> ofEngine = earlier.stream()
+            List<TestMethod> sameEngine = earlier.stream()
                     .filter(one -> engineOf(one).equals(engineOf(method)))
                     .toList();
-            tests.put(name, new Test(Harmless.line(name, NAME_CHARS_MAX), method, ofEngine));
+            tests.put(name, new Test(Harmless.line(name, NAME_CHARS_MAX), method, sameEngine));
             earlier.add(method);
         }
     }

@@ -8,7 +8,6 @@ import java.util.List;
  *
  * @param tests the tests that have run, sorted by name
  * @param leftOut the tests and other code that are not graded, in source order
- * @param remarks notes for the learner about the sources
  * @param unrelated the names of the tests that never use the lab's classes, and the places of code that only they use
  */
 public record TestResults(

@@ -36,7 +36,7 @@ public final class TestRunner {
     private static final int REASONS_SHOWN = 20;
     private static final int NAMES_SHOWN = 5;
 
-    /** Tests share the CPU time in groups of this size, so that further tests take none from the first ones. */
+    /** A group of this many tests meets all mutants before the next starts, so later tests cannot use up its time. */
     private static final int GROUP_SIZE = 100;
 
     private static final String NO_ASSERTION = "No kill counts, since no test that fails on a mutant has an assertion."
@@ -46,9 +46,10 @@ public final class TestRunner {
     private final TestBytecode code;
     private final List<OwnTestResult> results = new ArrayList<>();
     private final List<UngradedCode> leftOut;
+    /** The names of tests that never use the lab's classes, and the places of code that only they use. */
     private final Set<String> unrelated;
     private final List<String> remarks;
-    private final Set<Implementation> earned = new HashSet<>();
+    private final Set<Implementation> confirmed = new HashSet<>();
 
     private TestRunner(SubjectSources sources, CompiledTests compiled) {
         this.sources = sources;
@@ -63,7 +64,6 @@ public final class TestRunner {
      *
      * @param bench called only after the tests are found, so that the bench can be prepared meanwhile
      * @param seed of all random numbers that the tests draw
-     * @param progress told about each test that is done
      * @throws Ungradable if no test can run
      */
     public static TestResults run(
@@ -90,7 +90,7 @@ public final class TestRunner {
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
             TestBench ready = bench.get();
-            runner.run(
+            runner.grade(
                     tests,
                     new SingleTestRunner(process, linker),
                     ready,
@@ -117,7 +117,7 @@ public final class TestRunner {
         return all.stream().limit(Limits.TESTS).toList();
     }
 
-    private void run(List<Test> tests, SingleTestRunner runs, TestBench bench, TestRounds rounds, Progress progress) {
+    private void grade(List<Test> tests, SingleTestRunner runs, TestBench bench, TestRounds rounds, Progress progress) {
         GuessDetector guesses = new GuessDetector(runs, bench, rounds);
         Map<Test, SingleTestGrader> passed = new LinkedHashMap<>();
         for (int start = 0; start < tests.size(); start += GROUP_SIZE) {
@@ -173,15 +173,15 @@ public final class TestRunner {
                         bench.original().compiled());
     }
 
-    /** Confirms the test's kills and records its result. It skips mutants that another test has earned. */
+    /** Confirms the test's kills and records its result. Kills that another test has confirmed need no more runs. */
     private void confirm(Test test, SingleTestGrader grader, GuessDetector guesses, int tests) {
         List<Implementation> disputed = guesses.forfeitedBy(test);
         List<Implementation> kills = new ArrayList<>(grader.killed());
         kills.removeAll(disputed);
         try {
-            grader.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
+            grader.confirm(kills.stream().filter(not(confirmed::contains)).toList(), tests, code.reachesStaticState());
             kills.retainAll(grader.killed());
-            earned.addAll(kills);
+            confirmed.addAll(kills);
             results.add(new OwnTestResult(
                     test.name(),
                     Optional.empty(),
@@ -212,7 +212,7 @@ public final class TestRunner {
                 leftOutAtFailure(test, result).place());
     }
 
-    /** Reports the test as left out for a missing data file, code that did not compile, or forbidden code. */
+    /** Locates the failure. If it is a trap, the cause is a missing data file, uncompiled code or forbidden code. */
     private UngradedCode leftOutAtFailure(Test test, TestResult result) {
         UngradedCode asTrap = new UngradedCode(
                 Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());

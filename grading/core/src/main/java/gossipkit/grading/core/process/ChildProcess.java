@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A child process that unpacks, compiles or runs a submission. It answers requests in frames over a pipe, and is killed
- * if it exceeds its CPU limits or stops answering. With a {@link ReservedUser}, its descendants die too.
+ * A child process that unpacks, compiles or runs a submission. It answers requests in frames (messages that begin with
+ * their length), and is killed if it exceeds its CPU limits or stops answering. With a {@link ReservedUser}, even
+ * descendants that have lost their parent die with it.
  */
 public final class ChildProcess implements AutoCloseable {
 
@@ -42,7 +43,7 @@ public final class ChildProcess implements AutoCloseable {
     public ChildProcess(List<String> command, Duration requestLimit, Duration budget, CpuTimeSource source) {
         user = ReservedUser.neededBy(command);
         try {
-            process = ChildEnvironment.program(user.map(own -> own.in(command)).orElse(command))
+            process = ChildEnvironment.program(user.map(id -> id.in(command)).orElse(command))
                     .start();
         } catch (IOException e) {
             user.ifPresent(ReservedUser::close);
@@ -52,11 +53,7 @@ public final class ChildProcess implements AutoCloseable {
         watchdog = new Watchdog(process, requestLimit, budget, source, System::nanoTime);
     }
 
-    /**
-     * Waits for the process's greeting.
-     *
-     * @throws GraderFault if no greeting comes, or it has another protocol version
-     */
+    /** Waits for the greeting. Throws a {@link GraderFault} if none comes, or it has another protocol version. */
     public void awaitHello(String processName) {
         try {
             Decoder hello = receive();

@@ -28,7 +28,7 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
         }
     }
 
-    /** For sources that report no waiting time. It is estimated, or a starved process would look idle. */
+    /** For sources without waiting times. It estimates the wait, since a starved process would otherwise look idle. */
     static ProcessorTime ofWholeProcess(long pid, long usedNanos, boolean stopped, Duration resolution) {
         return new ProcessorTime(
                 Map.of(pid, new Times(usedNanos, ASSUMED_WAIT_RATIO * usedNanos)),

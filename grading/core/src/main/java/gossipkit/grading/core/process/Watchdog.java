@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 final class Watchdog implements AutoCloseable {
 
-    /** The watchdog's finding about the current request. */
+    /** The watchdog's finding about the current request. Not the verdict of a grade. */
     enum Verdict {
         /** No limit is exceeded, so the answer may still come. */
         PATIENT,
@@ -31,7 +31,7 @@ final class Watchdog implements AutoCloseable {
     private static final long BUDGET_READING_INTERVAL_NANOS =
             Duration.ofSeconds(1).toNanos();
 
-    /** A process may be idle for this many times its CPU limit. */
+    /** A process may be idle for this many times its base limit, which {@link #allow} does not change. */
     private static final int IDLE_FACTOR = 2;
 
     /** A request is given up as stalled after this many times its limit in wall-clock time, whatever the cause. */
@@ -41,10 +41,10 @@ final class Watchdog implements AutoCloseable {
 
     private final Process process;
     private final CpuTimeSource source;
-    private final long limitNanos;
+    private final long baseLimitNanos;
     private final AwakeClock clock;
     private volatile long budgetEndNanos;
-    private volatile long allowedNanos;
+    private volatile long cpuLimitNanos;
 
     private volatile long requestStart = NO_REQUEST;
     private volatile Verdict verdict = Verdict.PATIENT;
@@ -60,8 +60,8 @@ final class Watchdog implements AutoCloseable {
         this.process = process;
         this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
         this.budgetEndNanos = budget.toNanos();
-        this.limitNanos = limit.toNanos();
-        this.allowedNanos = limitNanos;
+        this.baseLimitNanos = limit.toNanos();
+        this.cpuLimitNanos = baseLimitNanos;
         new DaemonThread("watchdog", this::watch).start();
     }
 
@@ -76,7 +76,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     void allow(Duration computing) {
-        allowedNanos = computing.toNanos();
+        cpuLimitNanos = computing.toNanos();
     }
 
     void exchangeBegins() {
@@ -114,7 +114,7 @@ final class Watchdog implements AutoCloseable {
         closed = true;
     }
 
-    /** Polls the process. A slow request gets a first reading, and is then judged by what it has used since. */
+    /** Polls the process. A request is identified by its start time. If slow, it is judged from a first CPU reading. */
     private void watch() {
         long measuredRequest = NO_REQUEST;
         long measuredSince = NO_REQUEST;
@@ -154,17 +154,17 @@ final class Watchdog implements AutoCloseable {
 
     private Verdict judge(long elapsed, ProcessorTime now, ProcessorTime before) {
         ProcessorTime spent = now.minus(before);
-        long unexplained = elapsed - spent.usedNanos() - spent.waitedNanos();
+        long idleNanos = elapsed - spent.usedNanos() - spent.waitedNanos();
         if (now.isStopped()) {
-            stoppedNanos = unexplained;
+            stoppedNanos = idleNanos;
         }
-        if (spent.usedNanos() > allowedNanos) {
+        if (spent.usedNanos() > cpuLimitNanos) {
             return Verdict.COMPUTED;
         }
-        if (unexplained - stoppedNanos - now.blindNanos() > IDLE_FACTOR * limitNanos) {
+        if (idleNanos - stoppedNanos - now.blindNanos() > IDLE_FACTOR * baseLimitNanos) {
             return Verdict.IDLE;
         }
-        return elapsed > STALL_FACTOR * Math.max(limitNanos, allowedNanos) ? Verdict.STALLED : Verdict.PATIENT;
+        return elapsed > STALL_FACTOR * Math.max(baseLimitNanos, cpuLimitNanos) ? Verdict.STALLED : Verdict.PATIENT;
     }
 
     private ProcessorTime timesWithGraderWait() {

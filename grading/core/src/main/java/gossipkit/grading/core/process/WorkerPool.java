@@ -30,7 +30,7 @@ public final class WorkerPool implements AutoCloseable {
     private final ShutdownHook shutdownHook;
     private boolean closed;
 
-    /** What one thread does with a worker that it has to itself. */
+    /** What one thread does with a worker that it has to itself. Not a lab's task. */
     @FunctionalInterface
     public interface Task<T> {
         T run(Worker worker) throws Worker.Died;
@@ -71,7 +71,7 @@ public final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /** Lends out a worker to at most {@code size} threads at once. Throws {@link StoppedException} if closed. */
+    /** Lends a worker. At most {@code size} threads may call at once. If closed, throws {@link StoppedException}. */
     public <T> T withWorker(Task<T> task) throws Worker.Died {
         int number = freeNumbers.pop();
         try {

@@ -18,7 +18,7 @@ public record Advice(GradeReport report) {
                 .toList());
     }
 
-    /** Whether an advised failure may break a guarantee. If no guarantee was run, this is judged from the rules. */
+    /** Whether a guarantee's run broke it or, if none was run, whether a guarantee depends on a rule in the advice. */
     public boolean mayBreakGuarantee() {
         return report.guarantees().isEmpty()
                 ? report.items().stream()
@@ -37,7 +37,7 @@ public record Advice(GradeReport report) {
 
     private List<String> adviceIn(ItemReport task) {
         if (!task.hasAllPoints() && task.failedEssential().isEmpty()) {
-            // This task has no essential check, so each of its failures costs points.
+            // The task lost points, but not through an essential check. So each of its failures costs points.
             return List.of();
         }
         Set<Object> costlyCauses = task.failures().stream()

@@ -7,7 +7,7 @@ final class ExceptionHints {
 
     private ExceptionHints() {}
 
-    /** The hints for the exception with that simple name; none if it has no usual cause. */
+    /** Three ever plainer hints for the exception with that simple name; none if it has no usual cause. */
     static List<String> of(String exception) {
         return switch (exception) {
             case "ConcurrentModificationException" ->

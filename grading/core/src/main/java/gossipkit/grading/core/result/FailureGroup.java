@@ -10,7 +10,6 @@ import java.util.stream.Stream;
  *
  * @param item the task of {@code first}
  * @param first the failure that shows the cause best
- * @param repeats the others
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 

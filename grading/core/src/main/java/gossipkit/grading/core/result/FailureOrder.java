@@ -15,7 +15,7 @@ final class FailureOrder {
 
     private static final int SHORT_RUN_CALLS_MAX = 50;
 
-    /** Failures that tell the learner little about the code come last. */
+    /** Checks that did not run come last, and hidden ones just before them. Otherwise urgent failures come first. */
     private static final Comparator<Failed> BY_KIND = Comparator.comparing(
                     (Failed failed) -> failed.check().didNotRun())
             .thenComparing(failed -> failed.check().hidden())
@@ -85,7 +85,7 @@ final class FailureOrder {
         return task.failures().stream().filter(check -> !task.isAdvice(check)).toList();
     }
 
-    /** Begins with the first task that has a visible failure. */
+    /** Orders the groups as {@link #of} does. The first task with a visible failure counts as the urgent one. */
     static List<FailureGroup> byTask(List<ItemReport> items) {
         Set<String> idsOfFirstTask = items.stream()
                 .map(FailureOrder::withoutAdvice)
@@ -98,7 +98,7 @@ final class FailureOrder {
         return of(items, check -> idsOfFirstTask.contains(check.id()));
     }
 
-    /** Urgent failures first, then the earliest task; within a task, an essential check, and then the shortest run. */
+    /** Orders causes by urgency, then classic mistakes first, likely consequences last, by task, and by run length. */
     static List<FailureGroup> of(List<ItemReport> items, Predicate<CheckReport> isUrgent) {
         Map<Object, List<Failed>> byCause = items.stream()
                 .flatMap(item ->

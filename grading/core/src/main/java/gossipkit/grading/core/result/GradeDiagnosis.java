@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Chooses and orders the failures that a grade's report shows. It has no effect on the points or the pass. */
 public record GradeDiagnosis(GradeReport report) {
 
-    /** The failed checks in reading order, except those that did not run or stopped at a TODO. */
+    /** The failed checks in reading order, not only classic mistakes. Omits those not run or stopped at a TODO. */
     public List<CheckReport> mistakes() {
         return FailureGroup.checksOf(groups()).stream()
                 .filter(check -> check.outcome() != Outcome.NOT_RUN)
@@ -35,12 +35,12 @@ public record GradeDiagnosis(GradeReport report) {
 
     /** The failures of the next task, and of all tasks before the first one that fails its essential check. */
     public List<FailureGroup> currentGroups() {
-        List<ItemReport> working = report.items().stream()
+        List<ItemReport> usableTasks = report.items().stream()
                 .takeWhile(task -> task.failedEssential().isEmpty())
                 .toList();
         Optional<ItemReport> next = nextTask();
         return groups().stream()
-                .filter(group -> working.contains(group.item()) || next.equals(Optional.of(group.item())))
+                .filter(group -> usableTasks.contains(group.item()) || next.equals(Optional.of(group.item())))
                 .toList();
     }
 
@@ -108,8 +108,8 @@ public record GradeDiagnosis(GradeReport report) {
      */
     public Optional<ItemReport> nextTask() {
         List<FailureGroup> groups = groups();
-        boolean showsMistake = FailureGroup.checksOf(groups).stream().anyMatch(CheckReport::showsClassicMistake);
-        if (report.hasEnoughPoints() && showsMistake
+        boolean showsClassic = FailureGroup.checksOf(groups).stream().anyMatch(CheckReport::showsClassicMistake);
+        if (report.hasEnoughPoints() && showsClassic
                 || !causesOfUnmetGuarantees().isEmpty()) {
             return Optional.of(groups.get(0).item());
         }

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /**
  * The results of all checks of one guarantee, and the state that a report shows for it.
  *
- * @param check the check that decides the pass
- * @param laterRuns the checks with later tasks that the learner has implemented
+ * @param check the end-to-end check that decides the pass
+ * @param laterRuns further checks that also use tasks which a pass does not need, if the learner has written those
  * @param atScale the check with a larger run than a pass needs, if the lab has one
- * @param brokenRule a rule that it depends on, and that a check of a task has found broken
+ * @param brokenRule a rule that the guarantee depends on, and that a check of a task has found broken
  */
 public record GuaranteeReport(
         String sentence,

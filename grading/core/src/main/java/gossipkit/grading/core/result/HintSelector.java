@@ -32,7 +32,7 @@ final class HintSelector {
                 .flatMap(Failure::exception)
                 .map(ExceptionHints::of)
                 .orElse(List.of());
-        // A check with several hints uses them for all its failures, instead of the hints of a clause.
+        // A check's own series of hints replaces those of a clause, except for guarantees and timeouts.
         if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
             return ofException.isEmpty() ? check.hints() : appendToFirst(check.hints(), ofException.get(0));
         }

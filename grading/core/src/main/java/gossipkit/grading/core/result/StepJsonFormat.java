@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells Jackson how to write the steps of a history in a replay token. A record of a sealed interface becomes its name
- * and components: {@code ["Claim",2,"SUSPECT"]}. Any other record becomes its components alone. Older tokens lack the
+ * Tells Jackson how to write the steps (actions) of a history in a replay token. A record of a sealed interface becomes
+ * its name and components: {@code ["Claim",2,"SUSPECT"]}. Any other becomes its components alone. Older tokens lack the
  * name; the interface's static method {@code ofRow} converts those steps.
  */
 final class StepJsonFormat extends JacksonAnnotationIntrospector {

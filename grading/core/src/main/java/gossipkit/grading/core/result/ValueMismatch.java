@@ -20,7 +20,7 @@ public record ValueMismatch(String expected, String found) {
         return new ValueMismatch(Harmless.withoutCommands(wanted), Harmless.withoutCommands(got + note));
     }
 
-    /** Cuts both texts to that length. Both keep their beginning, and the place where they differ. */
+    /** Cuts each text to its own maximum length. Both keep their beginning, and the place where they differ. */
     public ValueMismatch within(int expectedMax, int foundMax) {
         int shared = sharedLength();
         int differenceAt = shared == 0 ? 0 : expected.indexOf(found.substring(0, shared)) + shared;

@@ -69,10 +69,7 @@ final class LibraryPatches {
 
     private LibraryPatches() {}
 
-    /**
-     * @param folder has copies of the libraries' jars
-     * @throws GraderFault if a method is not there: no test may run without its guard
-     */
+    /** Patches the jar copies in the folder. Throws {@link GraderFault} rather than leave a method unguarded. */
     static void applyIn(Path folder) throws IOException {
         boolean hasAssertj = TestLibrary.OF_LEARNERS.contains(TestLibrary.ASSERTJ);
         Map<Path, List<Patch>> byJar = PATCHES.stream()

@@ -21,11 +21,12 @@ public interface SubmissionHosting extends AutoCloseable {
             return lab.choose(Kind.class, new Kind() {});
         }
 
+        /** The hosting for this lab: {@code shared}, which all built-in labs use, or one of its own. */
         default SubmissionHosting open(Lab lab, SubmissionHosting shared) {
             return shared;
         }
 
-        /** Adds the lab's classes or libraries that learners' own tests need to their process's jar or folder. */
+        /** Adds what learners' own tests need from the lab to the jar or folder of the process that runs them. */
         default void addForOwnTests(Lab lab, JarOutputStream jar, Path folder) throws IOException {
             HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
         }

@@ -36,7 +36,7 @@ public final class EditedSubject {
         return sources;
     }
 
-    /** Empty unless the subject is a readable folder without archives. */
+    /** Hashes all file names and the sources. Empty unless the subject is a readable folder without archives. */
     private Optional<String> hashOfFolder() {
         try {
             SourceTree tree = new FolderTree(argument, path());

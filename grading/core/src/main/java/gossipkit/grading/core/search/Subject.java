@@ -26,12 +26,12 @@ public sealed interface Subject {
      */
     SubjectSources sources() throws Ungradable;
 
-    /** Whether the subject comes with the kit, or is the user's own class. A path may hold anybody's code. */
+    /** True for the kit's code and for the user's own class. False for a path, which may hold anybody's code. */
     default boolean isOfKit() {
         return !(this instanceof AtPath);
     }
 
-    /** The argument by which the author names this code on their own machine, where it is in the exercise folder. */
+    /** How the code's author names it on their own machine. For a learner's submission, that is the exercise folder. */
     default String localArgument() {
         return isOfKit() ? argument() : Starter.argumentFor(lab());
     }

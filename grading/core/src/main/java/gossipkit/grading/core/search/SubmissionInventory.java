@@ -49,7 +49,7 @@ final class SubmissionInventory {
     private final SourceTree top;
     private final UploadOrder order;
     private final UnpackLimit unpackLimit;
-    private final UnpackLimit scanLimit;
+    private final UnpackLimit readLimit;
     private final Map<ByteBuffer, SourceOutline> outlines;
     private final List<SourceFile> sources = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
@@ -69,12 +69,12 @@ final class SubmissionInventory {
         this(name, treeOf(name, uploads, unpackLimit), unpackLimit, new HashMap<>());
     }
 
-    /** @param outlines a cache by file content, which the versions of one project share */
+    /** {@code top} holds the files outside archives. The versions of a project share the cache {@code outlines}. */
     SubmissionInventory(String name, SourceTree top, UnpackLimit unpackLimit, Map<ByteBuffer, SourceOutline> outlines)
             throws IOException, Ungradable {
         this.name = name;
         this.unpackLimit = unpackLimit;
-        this.scanLimit = new UnpackLimit(name);
+        this.readLimit = new UnpackLimit(name);
         this.outlines = outlines;
         this.top = top;
         this.order = new UploadOrder(top);
@@ -98,12 +98,12 @@ final class SubmissionInventory {
                     .limit(Limits.SOURCE_FILES)
                     .toList();
             boolean areUploads = depth == 1 && top.holdsUploads();
-            List<String> wanted = unopened.keySet().stream()
+            List<String> toOpen = unopened.keySet().stream()
                     .filter(path -> areUploads || found.stream().allMatch(one -> order.isLater(path, one.path())))
                     // A jar is usually a library, and must not use up the limit before other archives are read.
                     .sorted(Comparator.comparing(path -> path.endsWith(".jar")))
                     .toList();
-            for (String path : wanted) {
+            for (String path : toOpen) {
                 open(path, unopened.remove(path), depth);
             }
         }
@@ -196,7 +196,7 @@ final class SubmissionInventory {
             return;
         }
         try {
-            scanLimit.countBytes(bytes.length);
+            readLimit.countBytes(bytes.length);
         } catch (UnpackException tooMuch) {
             throw new Ungradable(name, tooMuch);
         }
@@ -208,7 +208,7 @@ final class SubmissionInventory {
         SourceOutline outline = outline(bytes);
         typeCount += outline.types().size();
         if (typeCount > TYPES_MAX) {
-            throw new Ungradable(name, scanLimit.tooMuch("more than " + TYPES_MAX + " classes"));
+            throw new Ungradable(name, readLimit.tooMuch("more than " + TYPES_MAX + " classes"));
         }
         sources.add(new SourceFile(path, tree, depth, outline));
     }
@@ -216,11 +216,12 @@ final class SubmissionInventory {
     private SourceOutline outline(byte[] bytes) throws Ungradable {
         outlinedBytes += bytes.length;
         if (outlinedBytes > JAVA_BYTES_MAX) {
-            throw new Ungradable(name, scanLimit.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
+            throw new Ungradable(name, readLimit.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
         }
         return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> SourceOutline.of(TextFile.decode(bytes)));
     }
 
+    /** Drops the {@code KIT_FOLDERS} of a copy of the kit, and the {@code grading} folder of a project's handout. */
     private static List<String> withoutKitFiles(List<String> paths) {
         Set<String> folders = new HashSet<>();
         paths.stream()

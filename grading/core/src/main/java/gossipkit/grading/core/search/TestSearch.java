@@ -50,7 +50,7 @@ final class TestSearch {
 
     private static final String CSV_SOURCE = "CsvFileSource";
 
-    /** A fake path for the lab's classes, and the prefix of its visible tests. No real path has two slashes. */
+    /** Stands for the lab's classes in the graph of uses, and prefixes its visible tests. No real path has "//". */
     private static final String LAB_PATH = "kit//";
 
     /** Matches a class name in a string, as in {@code @MethodSource("bank.Rows#fees")}. */
@@ -59,13 +59,16 @@ final class TestSearch {
     /** With more files than this, following their references would take too long. */
     private static final int FILES_MAX = 5 * Limits.SOURCE_FILES;
 
+    /** Folders with a file that uses the lab's classes directly. {@link #usingLab} fills it, to choose among copies. */
     private final Set<String> foldersOfLab = new HashSet<>();
+
     private final String name;
     private final SubmissionInventory inventory;
 
     TestSearch(SubmissionInventory inventory) throws IOException, Ungradable {
         this.name = inventory.name();
         this.inventory = inventory;
+        // Tests may be anywhere, so no file counts as found, and all archives are opened.
         inventory.openArchives(file -> false);
     }
 
@@ -80,11 +83,11 @@ final class TestSearch {
         Set<Lab> named = new HashSet<>();
         SourceReader reader = new SourceReader(name);
         for (SourceFile file : inventory.sources()) {
-            String own = file.outline().packageName();
+            String filePackage = file.outline().packageName();
             List<Lab> possible = Labs.all().stream()
-                    .filter(lab -> own.isEmpty() || SubjectPackage.isOfProject(lab, own))
+                    .filter(lab -> filePackage.isEmpty() || SubjectPackage.isOfProject(lab, filePackage))
                     .toList();
-            if (!SubjectPackage.isProvided(own)) {
+            if (!SubjectPackage.isProvided(filePackage)) {
                 List<String> words = JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path())));
                 (possible.isEmpty() ? Labs.all() : possible)
                         .stream()
@@ -129,14 +132,14 @@ final class TestSearch {
         Map<String, List<String>> uses = new HashMap<>(Map.of(LAB_PATH, List.of()));
         all.forEach((path, text) ->
                 uses.put(path, types.filesUsedBy(CLASS_IN_STRING.matcher(text).replaceAll("$1.class + \""))));
-        Set<String> users = GraphSearch.leadingTo(List.of(LAB_PATH), all.keySet(), uses::get);
-        users.retainAll(texts.keySet());
-        Set<String> needed = GraphSearch.from(users, uses::get);
+        Set<String> labUsers = GraphSearch.leadingTo(List.of(LAB_PATH), all.keySet(), uses::get);
+        labUsers.retainAll(texts.keySet());
+        Set<String> needed = GraphSearch.from(labUsers, uses::get);
         files.stream()
                 .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(LAB_PATH))
                 .forEach(file -> foldersOfLab.add(file.folder()));
         return files.stream()
-                .filter(file -> users.isEmpty()
+                .filter(file -> labUsers.isEmpty()
                         ? Labs.all().stream().noneMatch(other -> !other.equals(lab) && isIn(file, other))
                         : needed.contains(file.path()))
                 .toList();
@@ -279,7 +282,7 @@ final class TestSearch {
     }
 
     /** The files that use a test library, and the files that may inherit tests from them. */
-    private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
+    private static Set<String> testFiles(SortedMap<String, String> texts, TypeIndex<String> types) {
         Set<String> tests = new TreeSet<>(texts.keySet());
         tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
         Map<String, List<String>> usedByPath = new TreeMap<>();
@@ -314,16 +317,16 @@ final class TestSearch {
                 types.add(path, outline);
             }
         });
-        Set<String> tests = tests(all, types);
+        Set<String> tests = testFiles(all, types);
         tests.retainAll(texts.keySet());
         // Copies of the given tests earn nothing, and would use up the limit on the number of tests.
         Set<String> copies =
                 given.values().stream().map(SourceNormalizer::ofJava).collect(Collectors.toSet());
-        List<String> own = tests.stream()
+        List<String> ownTests = tests.stream()
                 .filter(path -> !copies.contains(SourceNormalizer.ofJava(texts.get(path)))
                         || hasOwnData && texts.get(path).contains(CSV_SOURCE))
                 .toList();
-        all.keySet().retainAll(types.reachedFrom(own.isEmpty() ? tests : own, all));
+        all.keySet().retainAll(types.reachedFrom(ownTests.isEmpty() ? tests : ownTests, all));
         return all.isEmpty() ? texts : all;
     }
 }

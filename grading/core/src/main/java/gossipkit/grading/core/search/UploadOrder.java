@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells by their names which of two uploads came later. File times are useless, since each download changes them. */
+/** Tells by upload ids or names which of two uploads came later. File times are useless: downloads change them. */
 final class UploadOrder {
 
     /** What Moodle and browsers ({@code lab (1).zip}) or Canvas ({@code lab-1.zip}) add to a name that is taken. */

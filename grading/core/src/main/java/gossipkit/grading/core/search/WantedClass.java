@@ -7,16 +7,11 @@ import gossipkit.grading.core.submission.SourceOutline;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * A class that a submission is searched for.
- *
- * @param name its simple name
- * @param isStarter whether a file is the class as it was handed out
- */
+/** A class to find in a submission, by its simple name. {@code isStarter} recognises the class as it was handed out. */
 record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
 
     /**
-     * The class of a part of a lab. A file counts as the starter while it has a stub for each method to write.
+     * A lab's main or bonus class. A file counts as the starter while it has a TODO stub for each method to write.
      * Comparing with the kit's copy would not work: learners edit that copy, and their handout may be older.
      */
     static WantedClass of(Lab lab, Part part) {

@@ -20,7 +20,7 @@ public record CompiledChecks(Classes visible, Optional<Classes> all) {
 
     /**
      * @param files class files by binary name
-     * @param removed why a type or member is missing, by its full name with dots between all parts
+     * @param removed why a type, method or field is missing, by its full name with dots between all parts
      */
     public record Classes(Map<String, byte[]> files, Map<String, String> removed) {}
 

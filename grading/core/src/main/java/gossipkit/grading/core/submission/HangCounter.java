@@ -11,7 +11,7 @@ public final class HangCounter {
     /** After this many hangs that failed a check, the rest of the task does not run. */
     public static final int MAX = 3;
 
-    /** Up to this many hangs do not count: those in runs that passed, because another task caused the hang. */
+    /** A hang in a run that still passed is excused, since another task caused it. Excusing stops after this many. */
     public static final int EXCUSED_MAX = 20;
 
     private final Set<Method> returned = ConcurrentHashMap.newKeySet();

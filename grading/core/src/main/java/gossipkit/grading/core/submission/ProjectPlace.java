@@ -16,7 +16,8 @@ import java.util.Map;
  *
  * @param sources the folder of the code that learners write
  * @param tests the folder of the visible tests and of the learners' own
- * @param given the files that an update replaces or removes
+ * @param java the project's Java release
+ * @param given the files that an update of the handout replaces or removes
  * @param followsStarter whether the starter's folders are kept even without a build file; false up to release 1.5.0
  */
 public record ProjectPlace(

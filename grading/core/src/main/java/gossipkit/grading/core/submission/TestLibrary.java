@@ -15,7 +15,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The libraries that tests are written with. Their classes are named in strings, as a grader may lack some. */
 public enum TestLibrary {
-    /** JUnit 5 and jqwik, which every process with tests gets. */
+    /** JUnit 5 and jqwik, which every process with tests gets: the empty pattern matches any code. */
     PLATFORM(
             List.of(""),
             "org.junit.jupiter.api.Test",
@@ -60,14 +60,14 @@ public enum TestLibrary {
     private static final Pattern TEST_IMPORT = Pattern.compile(
             "(" + KIT_PACKAGES
                     + "|junit/(framework|extensions|runner|textui)|org/(assertj|mockito)|net/jqwik|de/tum/in/test)(/[\\w/*]+)?|junit/\\*");
-    private static final Pattern PACKAGES = Pattern.compile(
+    private static final Pattern UNGATED_NAME = Pattern.compile(
             "(org.(junit|hamcrest|assertj|mockito|objenesis|opentest4j|apiguardian|objectweb)|net.(jqwik|bytebuddy)"
                     + "|junit.(framework|extensions|runner|textui)|com.google.common.(truth|jimfs))(\\..*)?");
     private static final Map<TestLibrary, String> IN_BUILD_FILES = Map.of(
             ASSERTJ, "assertj|mockito|spring-boot-starter-test",
             JUNIT_4, "[>'\"]junit[<:'\"]|vintage|hamcrest|google.truth|spring-boot-starter-test",
             TRUTH, "google.truth");
-    private static final Pattern BUNDLED = Pattern.compile(
+    private static final Pattern BUNDLED_JAR_ENTRY = Pattern.compile(
             "(" + KIT_PACKAGES + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
 
     /**
@@ -105,12 +105,12 @@ public enum TestLibrary {
 
     /** Whether the kit's own test libraries replace that entry of a jar. */
     public static boolean provides(String entry) {
-        return BUNDLED.matcher(entry).matches();
+        return BUNDLED_JAR_ENTRY.matcher(entry).matches();
     }
 
     /** Whether that package or class belongs to a library that runs outside the gate. */
     public static boolean owns(String name) {
-        return PACKAGES.matcher(name).matches();
+        return UNGATED_NAME.matcher(name).matches();
     }
 
     /** The names of the libraries that the text of a Maven or Gradle file may declare. */
@@ -146,6 +146,7 @@ public enum TestLibrary {
                 .toList();
     }
 
+    /** The names of the libraries that the contents of these files need. */
     public static List<String> usedBy(List<byte[]> files) {
         return Stream.of(values())
                 .filter(library -> files.stream()

@@ -43,7 +43,7 @@ public final class TryObjectReleaser {
         return freedTooEarly;
     }
 
-    /** Wraps a new object so that a call throws once the object is freed. A run without a sandbox thus behaves the same. */
+    /** Wraps a new object so that a call throws once the object is freed, with or without a sandbox. */
     public InvocationHandler watch(InvocationHandler object) {
         int tryOfCreation = currentTry;
         return (proxy, method, arguments) -> {

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An index from top-level types to the files that declare them, used to find the files that a source depends on. */
+/** Maps top-level types to their files, to find what a source depends on. {@code F} is any key for a file. */
 public final class TypeIndex<F> {
 
     private final Map<String, List<F>> files = new HashMap<>();
@@ -54,7 +54,7 @@ public final class TypeIndex<F> {
         return GraphSearch.from(start, file -> filesUsedBy(sources.getOrDefault(file, "")));
     }
 
-    /** The full names of the types in this index that a file in that package needs in order to compile. */
+    /** The full names of the types in this index that a file with this package and these references needs. */
     public SortedSet<String> usedBy(String ownPackage, TypeReferences references) {
         Set<String> names = references.simple();
         SortedSet<String> used = new TreeSet<>(references.qualified());

@@ -18,8 +18,7 @@ public final class TypeReferences {
     /** Type declarations in deeper blocks are ignored. This bounds the work for a hostile file. */
     private static final int DEPTH_MAX = 8;
 
-    /** The most parts of a dotted name that are recorded. */
-    private static final int PARTS_MAX = 12;
+    private static final int NAME_PARTS_MAX = 12;
 
     private final List<String> tokens;
     private final Deque<Scope> scopes = new ArrayDeque<>(List.of(new Scope()));
@@ -30,7 +29,6 @@ public final class TypeReferences {
     private int depth;
     private boolean mayDeclareTests;
 
-    /** The names in a block, and the types that it declares. */
     private record Scope(Set<String> used, Set<String> declared) {
         Scope() {
             this(new HashSet<>(), new HashSet<>());
@@ -119,25 +117,25 @@ public final class TypeReferences {
 
     private int readName(int index) {
         List<String> name = JavaLexer.dottedName(tokens, index);
-        String before = JavaLexer.at(tokens, index - 1);
-        boolean isMethod = JavaLexer.at(tokens, index + 1).equals("(") && !mayPrecedeTypeWithArguments(before);
-        boolean mayBeNestedPattern = Set.of("(", ",").contains(before)
+        String previous = JavaLexer.at(tokens, index - 1);
+        boolean isMethod = JavaLexer.at(tokens, index + 1).equals("(") && !mayPrecedeTypeAndParenthesis(previous);
+        boolean mayBeNestedRecordPattern = Set.of("(", ",").contains(previous)
                 && Character.isUpperCase(name.get(0).charAt(0));
-        if (!isMethod || mayBeNestedPattern) {
+        if (!isMethod || mayBeNestedRecordPattern) {
             scopes.getFirst().used().add(name.get(0));
         }
         mayDeclareTests |=
-                before.equals("@") && TestMethods.ANNOTATIONS.stream().anyMatch(name.get(name.size() - 1)::endsWith);
+                previous.equals("@") && TestMethods.ANNOTATIONS.stream().anyMatch(name.get(name.size() - 1)::endsWith);
         addQualified(name);
         return 2 * name.size() - 1;
     }
 
-    private static boolean mayPrecedeTypeWithArguments(String token) {
+    private static boolean mayPrecedeTypeAndParenthesis(String token) {
         return Set.of("new", "@", ">", "instanceof", "case").contains(token);
     }
 
     private void addQualified(List<String> name) {
-        for (int parts = 2; parts <= Math.min(name.size(), PARTS_MAX); parts++) {
+        for (int parts = 2; parts <= Math.min(name.size(), NAME_PARTS_MAX); parts++) {
             qualified.add(String.join(".", name.subList(0, parts)));
         }
     }

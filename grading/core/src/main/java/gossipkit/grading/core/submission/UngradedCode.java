@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param test its class and method; empty if it is not a test
  * @param file the source file, without any folder
- * @param line where the cause is; 0 if that is not known
+ * @param line the line of the problem; 0 if that is not known
  * @param cause the submission's verdict if nothing else in it can be graded
  * @param reason why, and what to write instead
  */
@@ -29,7 +29,6 @@ public record UngradedCode(Optional<String> test, String file, int line, Verdict
         reason = Harmless.line(reason.replaceAll("\\s+", " "), REASON_CHARS_MAX);
     }
 
-    /** The file and line, such as {@code BankTest.java:17}. */
     public String place() {
         return line > 0 ? file + ":" + line : file;
     }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Ranks suspicious lines by spectrum-based fault localisation: it counts the failing and passing runs that reach each
- * coverage probe. Only the lines of the failing run that the report shows are ranked.
+ * probe (see {@link MethodProbes}). The report shows one failing run, and only the lines of that run are ranked.
  */
 public final class CoverageSpectrum {
 
@@ -23,7 +23,7 @@ public final class CoverageSpectrum {
 
     private final List<Place> places;
     private final BitSet shown;
-    private final List<BitSet> sameCause = new ArrayList<>();
+    private final List<BitSet> failingLikeShown = new ArrayList<>();
     private final List<BitSet> failing = new ArrayList<>();
     private final Map<String, List<BitSet>> passingByCheck = new TreeMap<>();
 
@@ -40,7 +40,7 @@ public final class CoverageSpectrum {
     public void addFailing(BitSet probes, boolean hasSameCause) {
         failing.add(probes);
         if (hasSameCause) {
-            sameCause.add(probes);
+            failingLikeShown.add(probes);
         }
     }
 
@@ -71,7 +71,7 @@ public final class CoverageSpectrum {
         for (List<BitSet> runs : passingByCheck.values()) {
             passed += shareReaching(runs, probe);
         }
-        double recall = StrictMath.pow(shareReaching(sameCause, probe), 2) * shareReaching(failing, probe);
+        double recall = StrictMath.pow(shareReaching(failingLikeShown, probe), 2) * shareReaching(failing, probe);
         double precision = failed / (failed + passed);
         double specificity = 1 - passed / (passingByCheck.size() + 1);
         return recall * precision * specificity;

@@ -16,7 +16,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * Inserts coverage probes into a method, to find suspicious lines. They record that a line runs, how a comparison comes
  * out, and what a call returns. So even a line that every run executes can stand out by its values.
  *
- * <p>Probes add no jump and no variable: the method keeps its frames and its number of steps.
+ * <p>Probes add no jump and no variable: the method keeps its stack map frames and its number of steps.
  */
 final class MethodProbes {
 
@@ -96,9 +96,9 @@ final class MethodProbes {
         return Optional.of(probe);
     }
 
-    private InsnList coverageCall(String method, String descriptor, int probes) {
+    private InsnList coverageCall(String method, String descriptor, int probeCount) {
         InsnList call = new InsnList();
-        call.add(new IntInsnNode(Opcodes.SIPUSH, probeAllocator.applyAsInt(line, probes)));
+        call.add(new IntInsnNode(Opcodes.SIPUSH, probeAllocator.applyAsInt(line, probeCount)));
         call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, COVERAGE, method, descriptor));
         return call;
     }

@@ -62,7 +62,7 @@ public record ProbedSubject(CompiledSubject subject, List<Place> places, Map<Pla
         }
     }
 
-    /** A method as its author knows it. A lambda belongs to the method around it, and an anonymous class has no name. */
+    /** A method as its author knows it: {@code A$1} is {@code A}, and {@code lambda$add$0} is {@code add}. */
     static String name(String binaryClass, String method) {
         String type = binaryClass.replaceAll("\\$\\d+(?=\\$|$)", "").replaceAll("\\$\\d*", ".");
         String written = method.replaceFirst("^lambda\\$([^$]+)\\$.*", "$1");

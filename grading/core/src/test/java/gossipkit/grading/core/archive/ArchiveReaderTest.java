@@ -234,7 +234,7 @@ class ArchiveReaderTest {
         limit.spendTime(limit.timeLeft().minusMillis(500));
         byte[] slow = Archives.tarWithGlobalFields(60_000, 10_000);
 
-        assertThatThrownBy(() -> new UnpackProcess(system.cpuTime()).limited("kim", "a.tar", slow, limit))
+        assertThatThrownBy(() -> new UnpackProcess(system.cpuTime()).unpackInChild("kim", "a.tar", slow, limit))
                 .isInstanceOf(UnpackException.class)
                 .hasMessageStartingWith("kim takes too long to unpack");
     }

@@ -27,7 +27,7 @@ final class AuthorMatcher {
     private static final int DISTINCTIVE_DIGITS_MIN = 5;
 
     private final Roster roster;
-    private final Set<String> sharedWords;
+    private final Set<String> courseWords;
     private final Numbering numbering;
 
     /** How the numbers in the names of downloads relate to the ids of the roster. */
@@ -39,12 +39,12 @@ final class AuthorMatcher {
 
     AuthorMatcher(Roster roster, List<Submission> all) {
         this.roster = roster;
-        this.sharedWords =
+        this.courseWords =
                 NamePartMatcher.sharedBy(all.stream().map(Submission::name).toList());
         this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
     }
 
-    /** A hand-made roster may have platform ids or student numbers. Learners with unique names show which. */
+    /** A hand-made roster may have platform ids or student numbers. Downloads with a unique name show which. */
     private Numbering numberingOf(List<Submission> all) {
         int matching = 0;
         int mismatches = 0;
@@ -74,10 +74,9 @@ final class AuthorMatcher {
         String author = download.map(DownloadName::learner).orElse(name);
         return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
                 .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
-                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, sharedWords), renamingAdvice()));
+                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, courseWords), renamingAdvice()));
     }
 
-    /** Matches the name and id from a platform's download to a learner or a team. */
     private NameMatch ofDownload(String name, String id) {
         NameMatch person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
@@ -114,9 +113,9 @@ final class AuthorMatcher {
                     && NameMatch.common(byName, idOwners).isEmpty();
             return contradicts ? NameMatch.contradiction(byName, idOwners) : NameMatch.of(byName);
         }
-        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && MoodleWorksheet.isHiddenName(name);
+        boolean anonymous = roster.is(RosterFormat::isOfOneAssignment) && MoodleWorksheet.isHiddenName(name);
         List<Learner> agreeing = idOwners.stream()
-                .filter(owner -> hidden || byName.contains(owner) || byName.isEmpty() && owner.answersTo(name))
+                .filter(owner -> anonymous || byName.contains(owner) || byName.isEmpty() && owner.answersTo(name))
                 .toList();
         if (!agreeing.isEmpty() || idOwners.isEmpty() && byName.isEmpty()) {
             return NameMatch.of(agreeing);

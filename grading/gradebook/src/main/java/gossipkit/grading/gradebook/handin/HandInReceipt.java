@@ -43,7 +43,7 @@ public record HandInReceipt(
         return new HandInReceipt(Optional.of(first), late, note.map(graded -> graded + reason), remedy);
     }
 
-    /** @param hasTypedDays whether the instructor has said how late the submission is */
+    /** {@code countedLateness} says how many late days count. Typed days are late days that the instructor entered. */
     List<Notice> notices(Optional<String> countedLateness, boolean hasTypedDays) {
         List<Notice> all = new ArrayList<>();
         if (late) {

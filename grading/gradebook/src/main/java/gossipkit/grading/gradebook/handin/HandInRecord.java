@@ -24,7 +24,7 @@ final class HandInRecord {
 
     private static final String FILE = "hand-ins.csv";
 
-    /** @param graded the lab, and which files the hash covers */
+    /** @param graded the lab and which files the hash covers, such as {@code swim code tests} */
     private record HandIn(String learner, String graded, LocalDateTime time, String hash) {}
 
     /** The time that counts, and what the instructor should check. */
@@ -49,7 +49,7 @@ final class HandInRecord {
         }
     }
 
-    /** Records a hand-in, or returns a doubt if it contradicts an earlier one. Each batch then repeats the doubt. */
+    /** Records a hand-in, unless it contradicts an earlier one. Then this and each later batch get a doubt. */
     Optional<Doubt> add(Learner learner, LocalDateTime time, String hash) {
         HandIn now = new HandIn(NormalizedWords.key(learner.key()), graded, time, hash);
         if (hash.equals(GradedCodeHasher.NONE) || all.contains(now)) {

@@ -31,7 +31,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Tracks when each learner handed in, counts late days, and collects notices about doubtful times and versions. */
+/**
+ * Tracks when each learner handed in, counts late days, and collects notices about doubtful times and versions.
+ * "Typed days" are late days that the instructor entered. The "record" is the {@link HandInRecord} of earlier batches.
+ */
 public final class HandInTracker {
 
     /** The remedy for a hand-in time that is unknown or doubtful. */
@@ -154,7 +157,7 @@ public final class HandInTracker {
                         .anyMatch(authors.authorsOf(other)::contains);
     }
 
-    /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
+    /** Reads the recorded times and typed days. Only those of the same {@code graded} (lab and files) count. */
     public void openRecord(Path out, String graded) {
         record = Optional.of(new HandInRecord(out, graded));
         typedDays = Optional.of(new TypedDaysRecord(out, graded));
@@ -318,12 +321,12 @@ public final class HandInTracker {
 
     /** The delay in the roster's status, reduced if the record shows that the same code was handed in earlier. */
     private Optional<Duration> reportedDelayOf(Learner learner) {
-        Duration earlier = Optional.ofNullable(recordedTimes.get(learner))
+        Duration backdating = Optional.ofNullable(recordedTimes.get(learner))
                 .map(time -> Duration.between(time, rosterTimeOf(learner).orElseThrow()))
                 .orElse(Duration.ZERO);
         return statusOf(learner)
                 .delay()
-                .map(delay -> earlier.isZero() ? delay : delay.minus(earlier).truncatedTo(ChronoUnit.MINUTES));
+                .map(delay -> backdating.isZero() ? delay : delay.minus(backdating).truncatedTo(ChronoUnit.MINUTES));
     }
 
     /** A download that flags some submissions as late thereby says that the others are not. */

@@ -11,7 +11,6 @@ import java.util.Optional;
  * A doubtful case in a batch, for the instructor to review. The kit applies its usual rule, and the notice says how to
  * decide differently.
  *
- * @param text what the kit has found
  * @param remedy what to type or do to decide differently; empty if there is nothing to do
  * @param otherMark the mark after that other decision, if it is known
  */

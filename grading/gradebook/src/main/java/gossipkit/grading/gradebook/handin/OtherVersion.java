@@ -14,11 +14,11 @@ import java.util.Optional;
  */
 public record OtherVersion(Submission code, Optional<Long> lateDays, Notice notice, boolean countsIfBetter) {
 
-    public LearnerTerms termsFor(LearnerTerms own) {
-        return lateDays.map(own::forVersion).orElse(own);
+    public LearnerTerms termsFor(LearnerTerms terms) {
+        return lateDays.map(terms::forVersion).orElse(terms);
     }
 
-    /** The notice with this version's mark; empty unless that mark is better or the given points are in doubt. */
+    /** The notice with this version's mark, {@code other}; empty if the given mark is as good and not in doubt. */
     public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
         if (other.isEmpty()) {
             return Optional.of(new Notice(

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * @param uploads the files and folders to grade, by submission name and then by file name
  * @param names the parsed names of each submission's entries, including earlier attempts; the latest comes first
  * @param attempts the files of each attempt whose name tells its time, by submission
- * @param leftOut the entries that are no submissions: receipts, indexes, typed text, and hidden system files
+ * @param leftOut the entries that are no submissions: receipts, indexes, online text, and hidden system files
  */
 public record SubmissionDownload(
         SortedMap<String, SortedMap<String, Path>> uploads,
@@ -76,13 +76,13 @@ public record SubmissionDownload(
     private static SubmissionDownload read(Path folder, Optional<Roster> roster) {
         List<Path> entries = entries(folder);
         List<String> visible =
-                namesOf(entries).stream().filter(name -> !isHidden(name)).toList();
+                namesOf(entries).stream().filter(name -> !isHiddenOrText(name)).toList();
         Map<String, DownloadName> names = LearningPlatform.namesOf(visible, roster);
         List<LearningPlatform> platforms =
                 names.values().stream().map(DownloadName::platform).distinct().toList();
         Map<Boolean, List<Path>> skipped = entries.stream()
                 .collect(Collectors.partitioningBy(
-                        entry -> isHidden(nameOf(entry)) || isIndex(nameOf(entry), platforms)));
+                        entry -> isHiddenOrText(nameOf(entry)) || isIndex(nameOf(entry), platforms)));
         return group(skipped.get(false), names, namesOf(skipped.get(true)));
     }
 
@@ -106,7 +106,7 @@ public record SubmissionDownload(
         if (isFolder(entry) && entries(entry).stream().allMatch(Files::isRegularFile)) {
             DownloadNaming naming = name.platform().naming();
             entries(entry).stream()
-                    .filter(file -> !isHidden(nameOf(file)))
+                    .filter(file -> !isHiddenOrText(nameOf(file)))
                     .forEach(file -> naming.readInside(name, nameOf(file)).ifPresent(read -> files.put(file, read)));
         }
         return files.isEmpty() ? Map.of(entry, name) : files;
@@ -121,9 +121,9 @@ public record SubmissionDownload(
                         .computeIfAbsent(time, first -> new TreeMap<>())
                         .put(name.file().orElse(nameOf(entry)), entry));
         if (name.attempt().time().equals(all.get(0).attempt().time())) {
-            SortedMap<String, Path> own = uploadsOf(name.submission());
+            SortedMap<String, Path> files = uploadsOf(name.submission());
             // An earlier upload of the same file keeps its whole name.
-            own.put(name.file().filter(file -> !own.containsKey(file)).orElse(nameOf(entry)), entry);
+            files.put(name.file().filter(file -> !files.containsKey(file)).orElse(nameOf(entry)), entry);
         }
     }
 
@@ -169,7 +169,7 @@ public record SubmissionDownload(
         return platforms.stream().anyMatch(platform -> platform.naming().isIndex(name));
     }
 
-    private static boolean isHidden(String name) {
+    private static boolean isHiddenOrText(String name) {
         return name.startsWith(".")
                 || name.equals("__MACOSX")
                 || LearningPlatform.textOf(name).isPresent();

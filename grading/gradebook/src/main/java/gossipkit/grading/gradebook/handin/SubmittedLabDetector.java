@@ -40,7 +40,7 @@ public record SubmittedLabDetector(List<Submission> submissions, boolean tests) 
 
     /** Returns the lab, or throws a {@link UsageError} if there are readable submissions and none of them fits it. */
     public Lab confirm(Lab lab) {
-        Optional<Ungradable> missing = Optional.empty();
+        Optional<Ungradable> notFound = Optional.empty();
         for (Submission submission : submissions) {
             try {
                 requireFitsLab(submission, lab);
@@ -49,11 +49,11 @@ public record SubmittedLabDetector(List<Submission> submissions, boolean tests) 
                 if (why.verdict() == Verdict.AMBIGUOUS) {
                     return lab;
                 }
-                missing = missing.or(() -> Optional.of(why).filter(found -> found.verdict() == Verdict.NOT_FOUND));
+                notFound = notFound.or(() -> Optional.of(why).filter(found -> found.verdict() == Verdict.NOT_FOUND));
             }
         }
-        if (missing.isPresent()) {
-            throw noSubmissionError(lab, missing.get());
+        if (notFound.isPresent()) {
+            throw noSubmissionError(lab, notFound.get());
         }
         return lab;
     }

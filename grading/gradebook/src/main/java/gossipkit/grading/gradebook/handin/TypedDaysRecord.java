@@ -21,7 +21,7 @@ final class TypedDaysRecord {
 
     private static final String FILE = "code-with-days.csv";
 
-    /** @param graded the lab, and which files the hash covers */
+    /** @param graded the lab and which files the hash covers, such as {@code swim code tests} */
     private record Entry(String graded, String days, String hash) {}
 
     private final String graded;

@@ -83,11 +83,11 @@ public final class Adjustments {
     /** The columns that {@link #addLateDays} reads. */
     public static final TableLayout LATE = TableLayout.of(LEARNER_COLUMNS, DAYS);
 
-    private final Function<Table, RowLearnerMatcher> names;
+    private final Function<Table, RowLearnerMatcher> matcherFor;
     private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
 
-    public Adjustments(Function<Table, RowLearnerMatcher> names) {
-        this.names = names;
+    public Adjustments(Function<Table, RowLearnerMatcher> matcherFor) {
+        this.matcherFor = matcherFor;
     }
 
     /** The columns that {@link #add} reads. Throws a {@link UsageError} if a part has the name of another column. */
@@ -144,7 +144,7 @@ public final class Adjustments {
 
     /** Reads the {@code --late} table, in which a dash means on time. Throws a {@link UsageError} for a bad row. */
     public void addLateDays(Table table, UnknownNamePolicy unknown) {
-        RowLearnerMatcher matcher = names.apply(table);
+        RowLearnerMatcher matcher = matcherFor.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
         for (InputRow row : rows(table, matcher, List.of(column), unknown)) {
@@ -163,12 +163,12 @@ public final class Adjustments {
     /**
      * Adds corrections, marks, late days, extensions and the points of parts. These late days replace those set before.
      *
-     * @param notes the names of columns that do not count
-     * @param unknown receives warnings about ignored columns and lines
+     * @param notes the names of columns that hold the instructor's notes, and do not count
+     * @param unknown decides about names that fit nobody, and receives warnings about ignored columns and lines
      * @throws UsageError if a row is wrong
      */
     public void add(Table table, CourseTerms course, List<String> notes, UnknownNamePolicy unknown) {
-        RowLearnerMatcher matcher = names.apply(table);
+        RowLearnerMatcher matcher = matcherFor.apply(table);
         List<Column> others = layout(course).alternatives();
         List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
@@ -209,7 +209,7 @@ public final class Adjustments {
         }
     }
 
-    /** Entered days make late commits count. A 0 in --late must not, since that table may list everybody. */
+    /** Typed days let commits after the deadline count. Unmarks a 0 from --late, which may list everybody. */
     public void keepDeadlineForListedZeros() {
         byLearner.values().forEach(terms -> terms.hasTypedDays = terms.hasAdjustedDays || terms.isLate());
     }
@@ -243,7 +243,6 @@ public final class Adjustments {
         return (hasValue || isBlank) && matcher.skipsUnknownName(row, unknown) ? List.of() : matcher.learnersIn(row);
     }
 
-    /** A filled cell, with the reason of its row. */
     private record Cell(InputRow row, int index, String reason) {
 
         UsageError wrong(String cause) {

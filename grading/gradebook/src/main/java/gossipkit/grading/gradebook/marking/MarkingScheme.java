@@ -81,7 +81,6 @@ public record MarkingScheme(
                 .isPresent();
     }
 
-    /** The parts for which the instructor has yet to enter points. */
     public List<String> missingParts(LearnerTerms terms) {
         return parts.keySet().stream()
                 .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts.containsKey(part))
@@ -112,13 +111,14 @@ public record MarkingScheme(
             total = total.plus(correction.points());
             account.add(correction.toString());
         }
-        // An obstacle prevents a pass. If the code could not be graded, points from the instructor remove it.
+        // An obstacle is a reason why the code cannot pass. Added points remove it if the code could not be graded.
         Optional<String> obstacle = score.obstacle()
                 .filter(any -> parts.isEmpty() || parts.containsKey("code"))
                 .filter(any -> score.graded()
                         || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
         Points clamped = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
         Optional<Points> appliedCap = cap.filter(most -> !passes(clamped, obstacle) && most.compareTo(clamped) < 0);
+        // earned() and penalty() add to the account. If it has only the score, there is nothing to explain.
         if (parts.isEmpty() && account.size() == 1 && appliedCap.isEmpty()) {
             return new Mark(total, total, passes(total, obstacle), score.result(), List.of(), false);
         }

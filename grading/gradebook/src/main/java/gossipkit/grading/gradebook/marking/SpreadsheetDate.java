@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** Parses an extension date as a spreadsheet saves it, such as {@code 3/14/27 5:00 PM} or {@code 14-Mar-27}. */
 final class SpreadsheetDate {
 
-    private static final Pattern WEEKDAY = Pattern.compile("^\\p{L}+\\.?,? (?=\\p{L}|\\d+\\.? \\p{L})");
+    private static final Pattern LEADING_WEEKDAY = Pattern.compile("^\\p{L}+\\.?,? (?=\\p{L}|\\d+\\.? \\p{L})");
+    /** Day, month and year in any order, then perhaps a time. Also {@code 14th March} and {@code 14 de marzo}. */
     private static final Pattern DATE = Pattern.compile(
             "(?<first>\\d{1,4}|\\p{L}+)(?:st|nd|rd|th)?(?<sign>[-/. ]) ?(?:de )?"
                     + "(?<second>\\d\\d?|\\p{L}+)(?:st|nd|rd|th)?[-/., ] ?(?:de )?(?<third>\\d{1,4}),?(?: at)?(?<time> .*)?");
@@ -24,7 +25,7 @@ final class SpreadsheetDate {
 
     static Deadline parse(String cell, Function<String, UsageError> errorFor) {
         Matcher date =
-                DATE.matcher(WEEKDAY.matcher(cell.replaceAll("\\h+", " ")).replaceFirst(""));
+                DATE.matcher(LEADING_WEEKDAY.matcher(cell.replaceAll("\\h+", " ")).replaceFirst(""));
         return Deadline.parse(
                 date.matches() ? isoDayOf(date, errorFor) + Objects.toString(date.group("time"), "") : cell, errorFor);
     }

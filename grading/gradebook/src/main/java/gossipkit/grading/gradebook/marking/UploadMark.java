@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record UploadMark(Points points, Feedback account) {
 
-    /** Parts that the platform does not cover earn nothing. Work that is too late for a mark gets 0 points. */
+    /** Parts that the platform cannot grade earn nothing. Work that is too late for a mark gets 0 points. */
     public static UploadMark of(int passMark, MarkCoverage coverage, Map<Work, Score> scores, long lateDays) {
         CourseTerms course = coverage.terms();
         Map<String, Integer> parts = new LinkedHashMap<>(course.parts());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds an assignment's column in a platform's gradebook export. Group 1 of {@code header} is the title. */
+/** Finds an assignment's column in an export. {@code header} matches such a column's name; group 1 is the title. */
 record AssignmentColumns(Table table, Pattern header) {
 
     private static final int LIST_CHARS_MAX = 1_000;

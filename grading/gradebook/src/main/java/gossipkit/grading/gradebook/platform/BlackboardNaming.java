@@ -64,7 +64,7 @@ final class BlackboardNaming implements DownloadNaming {
                 .or(() -> Optional.of(NameMatch.unclear(List.of(), "fits no username or team: add it to the roster")));
     }
 
-    /** The login begins after the last underscore in the first {@code sharedChars} characters, or after the first. */
+    /** The login follows the last underscore within {@code sharedChars} (MAX_VALUE: anywhere), or else the first. */
     private static Optional<DownloadName> match(Pattern pattern, String entry, int sharedChars) {
         Matcher parts = pattern.matcher(entry);
         if (!parts.matches()) {

@@ -43,21 +43,20 @@ final class CanvasDownloadDetector {
         return detector.isCanvas(names, entries.size() - names.size()) ? names : Map.of();
     }
 
-    /** The most likely parse of each entry that can be a Canvas name. */
     private Map<String, DownloadName> likeliestParses(List<String> entries) {
         Map<String, List<DownloadName>> parses =
                 entries.stream().collect(Collectors.toMap(Function.identity(), CanvasNaming::readings));
-        Set<String> certain = parses.values().stream()
+        Set<String> unambiguous = parses.values().stream()
                 .filter(all -> all.size() == 1)
                 .map(all -> all.get(0).submission())
                 .collect(Collectors.toSet());
-        Map<String, Long> uploads = parses.values().stream()
+        Map<String, Long> usesOfUploadId = parses.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(DownloadName::upload, Collectors.counting()));
         Comparator<DownloadName> likelihood = Comparator.comparing(this::isConfirmed)
-                .thenComparing(name -> certain.contains(name.submission()))
+                .thenComparing(name -> unambiguous.contains(name.submission()))
                 .thenComparing(name -> name.upload().length() >= NUMBER_DIGITS_MIN)
-                .thenComparing(name -> uploads.get(name.upload()) == 1)
+                .thenComparing(name -> usesOfUploadId.get(name.upload()) == 1)
                 .thenComparing(name -> name.id().orElse("").length() >= NUMBER_DIGITS_MIN)
                 .thenComparing(this::hasIdOfRoster);
         Map<String, DownloadName> best = new TreeMap<>();
@@ -109,7 +108,7 @@ final class CanvasDownloadDetector {
                 .isPresent();
     }
 
-    /** Whether at least half of the names are as they would be in a download. */
+    /** Whether at least half of the names are plausible. A learner with most of the files may have only one work. */
     private static boolean looksLikeCanvas(Collection<DownloadName> all, int plainEntries) {
         long learners = all.stream().map(DownloadName::submission).distinct().count();
         if (learners == all.size() && plainEntries > all.size()) {

@@ -13,6 +13,7 @@ final class CanvasNaming implements DownloadNaming {
     private static final String ANONYMOUS_NAME = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
     private static final String ID = "(?<late>_LATE|_late)?_(?<id>\\d+)";
     private static final String UPLOAD = "_(?<upload>\\d+)_(?<file>.+)";
+    /** Online text or a link. It has no upload id, so that group is empty. */
     private static final String TEXT = "_(?<upload>)(?<file>text|link)\\.html";
 
     private static final Pattern ANONYMOUS = Pattern.compile("(?s)" + ANONYMOUS_NAME + UPLOAD);
@@ -62,7 +63,7 @@ final class CanvasNaming implements DownloadNaming {
             return List.of(
                     new DownloadName(LearningPlatform.CANVAS, name, name, Optional.empty(), file, attempt(unnamed)));
         }
-        int moodleMarkerIndex = entry.indexOf(MoodleNaming.MARK);
+        int moodleMarkerIndex = entry.indexOf(MoodleNaming.MARKER);
         return Stream.of(named)
                 .map(pattern -> pattern.matcher(entry))
                 .filter(parts -> parts.matches() && (moodleMarkerIndex < 0 || moodleMarkerIndex >= parts.start("file")))

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Parses the file and folder names in the download of one learning {@link LearningPlatform}. */
+/** Parses the file and folder names in the download of one {@link LearningPlatform}. */
 public interface DownloadNaming {
 
     /** The parsed name; empty if this platform cannot have written it. */
@@ -18,7 +18,7 @@ public interface DownloadNaming {
         return names;
     }
 
-    /** The parsed name of a receipt, typed text or link, none of which is graded; empty for other entries. */
+    /** The parsed name of a receipt, online text or link, none of which is graded; empty for other entries. */
     default Optional<DownloadName> readText(String entry) {
         return Optional.empty();
     }

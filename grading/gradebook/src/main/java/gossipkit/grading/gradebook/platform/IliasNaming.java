@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 /** Parses folder names in an ILIAS download, such as {@code Byron_Ada_abyron_4711}. The number is internal to ILIAS. */
 final class IliasNaming implements DownloadNaming {
 
-    private static final Pattern FOLDER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
+    private static final Pattern NAMES_LOGIN_NUMBER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
     private static final Pattern LATE_PREFIX = Pattern.compile("(?i)^(Late.Submission|Versp.{1,2}tete.Abgabe).-.(?=.)");
 
     @Override
     public Optional<DownloadName> read(String entry) {
-        return Optional.of(FOLDER.matcher(entry))
+        return Optional.of(NAMES_LOGIN_NUMBER.matcher(entry))
                 .filter(Matcher::matches)
                 .map(parts -> new DownloadName(
                         LearningPlatform.ILIAS,
@@ -25,7 +25,7 @@ final class IliasNaming implements DownloadNaming {
                         DownloadName.Attempt.UNKNOWN));
     }
 
-    /** People type such names too, with a year or student id. So most numbers must differ and be off the roster. */
+    /** People type such names too, with a year or student id. So most numbers must differ and be no roster id. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = DownloadNaming.super.read(entries, roster);

@@ -54,7 +54,7 @@ public enum LearningPlatform {
                 .orElseGet(() -> new PlainRoster(table));
     }
 
-    /** The parsed name of a receipt, typed text or link; empty for other entries. */
+    /** The parsed name of a receipt, online text or link; empty for other entries. */
     public static Optional<DownloadName> textOf(String entry) {
         return Stream.of(values())
                 .flatMap(platform -> platform.naming.readText(entry).stream())

@@ -34,7 +34,6 @@ public record MarkColumn(
         return row.number(column).stripTrailingZeros();
     }
 
-    /** The text of the cell for a mark. */
     public String cell(Points points, boolean passed) {
         return scale.map(items -> items.item(passed))
                 .orElseGet(() -> scaledToMaximum(points).toPlainString());

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Parses names in a Moodle download: {@code Ada Byron_4711_assignsubmission_file}, perhaps followed by a file. */
 public final class MoodleNaming implements DownloadNaming {
 
-    static final String MARK = "_assignsubmission_";
+    static final String MARKER = "_assignsubmission_";
 
     /** The normalised team names that Moodle writes for a learner without a team. */
     static final List<String> NO_TEAM = Stream.of(
@@ -29,7 +29,7 @@ public final class MoodleNaming implements DownloadNaming {
             .map(NormalizedWords::key)
             .toList();
 
-    private static final String AUTHOR = "(?s)(?<name>.+?)(?:_(?<id>\\d+))?" + MARK;
+    private static final String AUTHOR = "(?s)(?<name>.+?)(?:_(?<id>\\d+))?" + MARKER;
     private static final Pattern UPLOAD = Pattern.compile(AUTHOR + "file_?(?<file>.+)?");
     private static final Pattern TEXT = Pattern.compile(AUTHOR + "onlinetext(?<file>.+)?");
 

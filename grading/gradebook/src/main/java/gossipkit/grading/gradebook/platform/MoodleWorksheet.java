@@ -93,22 +93,23 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
     @Override
     public MarkColumn column(String assignment) {
         int grade = table.indexOf(GRADE);
-        int column = table.indexOf(MAXIMUM);
-        if (column < 0 && table.indexOf(SCALE) >= 0) {
+        int maxIndex = table.indexOf(MAXIMUM);
+        if (maxIndex < 0 && table.indexOf(SCALE) >= 0) {
             PassScale scale = PassScale.of(table.rows().get(0), table.indexOf(SCALE));
             return new MarkColumn(grade, table.header().get(grade), RECORD_ID, Optional.empty(), 0, Optional.of(scale));
         }
-        if (column < 0) {
+        if (maxIndex < 0) {
             throw new UsageError(table.source() + " has no column Maximum grade or Scale: grade this assignment in"
                     + " points, or with a scale of two items");
         }
         List<InputRow> rows =
-                table.rows().stream().filter(row -> !row.cell(column).isEmpty()).toList();
+                table.rows().stream().filter(row -> !row.cell(maxIndex).isEmpty()).toList();
         InputRow first = rows.isEmpty() ? table.rows().get(0) : rows.get(0);
-        BigDecimal maximum = MarkColumn.maximumIn(first, column);
+        BigDecimal maximum = MarkColumn.maximumIn(first, maxIndex);
         for (InputRow row : rows) {
-            if (row.number(column).compareTo(maximum) != 0) {
-                throw row.wrong(column, "differs from " + first.cell(column) + " above: download the worksheet again");
+            if (row.number(maxIndex).compareTo(maximum) != 0) {
+                throw row.wrong(
+                        maxIndex, "differs from " + first.cell(maxIndex) + " above: download the worksheet again");
             }
         }
         return new MarkColumn(
@@ -116,7 +117,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
                 table.header().get(grade),
                 RECORD_ID,
                 Optional.of(maximum),
-                first.number(column).scale(),
+                first.number(maxIndex).scale(),
                 Optional.empty());
     }
 
@@ -169,7 +170,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
                 .max(Comparator.naturalOrder());
     }
 
-    /** The header of a cell that may hide a later due date. Sites rename headers; free text follows the grade. */
+    /** The header of a cell that may hide a later due date. */
     @Override
     public Optional<String> unreadDueDateOf(Learner learner, LocalDateTime due) {
         if (isUnreadable(cell(learner, dueColumn()))) {
@@ -179,6 +180,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
                 .map(table::indexOf)
                 .toList();
         InputRow row = rowOf(learner);
+        // Sites rename headers, so unknown columns count too. Those after the grade do not: they hold free text.
         return IntStream.range(Math.max(0, table.indexOf(STATUS)), table.indexOf(GRADE))
                 .filter(index -> index == table.indexOf(STATUS) || !has(DUE) && !others.contains(index))
                 .filter(index -> LIKE_A_DATE.matcher(row.cell(index)).find())
@@ -196,7 +198,7 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
         return PlatformDate.in(time).isEmpty() && !NormalizedWords.key(time).isEmpty();
     }
 
-    /** Whether marks must be released. In any language, only that column stands between maximum and CHANGEABLE. */
+    /** Whether marks must be released. Only the workflow column can stand between the maximum and CHANGEABLE. */
     public boolean hasWorkflow() {
         int maximum = Math.max(table.indexOf(MAXIMUM), table.indexOf(SCALE));
         return has(WORKFLOW) || table.indexOf(CHANGEABLE) == maximum + 2;

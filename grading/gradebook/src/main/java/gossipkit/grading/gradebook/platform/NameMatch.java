@@ -21,7 +21,6 @@ public record NameMatch(List<Learner> learners, Optional<String> doubt) {
         return new NameMatch(candidates, Optional.of(why));
     }
 
-    /** Sure if exactly one learner was found. */
     public static NameMatch of(List<Learner> found) {
         return switch (found.size()) {
             case 0 -> unclear(found, "fits nobody on the roster");

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the learner or team that a submission's name refers to, when the name also has other text. It splits the name
- * into parts at punctuation, and looks for an id, login, e-mail address or full name among them.
+ * into parts at punctuation, and looks for an id, login, e-mail address or full name among them. A "hit" is a run of
+ * parts that matches a learner. A "shared" part, such as the course's name, occurs in most submissions' names.
  */
 public final class NamePartMatcher {
 
@@ -40,7 +41,7 @@ public final class NamePartMatcher {
     private final List<MatchResult> parts;
     private final List<String> words;
 
-    /** The sequences of parts that match a learner. Only the longest counts: "ann-lee" does not match "ann". */
+    /** The learners of each hit. Only the longest hit counts: "ann-lee" does not match "ann". */
     private final Map<String, List<Learner>> hits = new LinkedHashMap<>();
 
     /** The parts that match no learner, and are not {@link #sharedBy shared by} most submissions. */
@@ -52,16 +53,16 @@ public final class NamePartMatcher {
         this.shared = shared;
         this.parts = PART.matcher(name).results().toList();
         this.words = parts.stream().map(MatchResult::group).toList();
-        int covered = 0;
+        int hitEnd = 0;
         for (int from = 0; from < parts.size(); from++) {
-            for (int to = Math.min(parts.size(), from + PARTS_PER_HIT_MAX); to > Math.max(from, covered); to--) {
+            for (int to = Math.min(parts.size(), from + PARTS_PER_HIT_MAX); to > Math.max(from, hitEnd); to--) {
                 List<Learner> found = lookUp(from, to);
                 if (!found.isEmpty()) {
                     hits.put(text(from, to), found);
-                    covered = to;
+                    hitEnd = to;
                 }
             }
-            if (from >= covered && !isShared(from, from + 1)) {
+            if (from >= hitEnd && !isShared(from, from + 1)) {
                 unmatchedParts.add(words.get(from));
             }
         }
@@ -95,10 +96,10 @@ public final class NamePartMatcher {
     }
 
     /** Rejects chance matches: "lab-a-berg" is not the login "aberg", and not every Max owns max@uni.example. */
-    private boolean isGenuineMatch(String text, int length, Learner learner) {
+    private boolean isGenuineMatch(String text, int partCount, Learner learner) {
         String key = NormalizedWords.key(text);
-        Stream<String> ids = length > 1 ? learner.idsAndLogins() : learner.ids().stream();
-        return length == 1 && !roster.hasNameWord(key)
+        Stream<String> ids = partCount > 1 ? learner.idsAndLogins() : learner.ids().stream();
+        return partCount == 1 && !roster.hasNameWord(key)
                 || ids.map(NormalizedWords::of).anyMatch(NormalizedWords.of(text)::equals)
                 || learner.nameOrders().stream().map(NormalizedWords::key).anyMatch(key::equals);
     }
@@ -131,7 +132,7 @@ public final class NamePartMatcher {
     }
 
     private boolean isSharedOrLabWord(String word) {
-        return shared.contains(word) || roster.teams().isOfLab(word);
+        return shared.contains(word) || roster.teams().hasOnlyLabWords(word);
     }
 
     /** Teams whose name is surrounded only by shared parts and the lab's name. Other text may name one learner. */
@@ -187,9 +188,9 @@ public final class NamePartMatcher {
         boolean hasId =
                 hits.keySet().stream().anyMatch(text -> roster.withId(text).contains(learner));
         String has = (hasId ? "has the id of " : "has the name of ") + learner.name();
-        List<String> own =
+        List<String> ownWords =
                 NormalizedWords.of(learner.name() + " " + learner.name().replaceAll("(?iu)[äöü]", "$0e"));
-        if (wordsOf(unmatchedParts.stream()).anyMatch(word -> roster.hasNameWord(word) && !own.contains(word))) {
+        if (wordsOf(unmatchedParts.stream()).anyMatch(word -> roster.hasNameWord(word) && !ownWords.contains(word))) {
             return Optional.of(has + ", but also somebody else's name");
         }
         boolean otherNumber = unmatchedParts.stream().anyMatch(NamePartMatcher::isIdLike);

@@ -79,6 +79,7 @@ public final class PersonColumns {
     /** Matches an id such as 1041.0, which some programs write if a column of numbers has an empty cell. */
     private static final Pattern ID_WITH_DECIMALS = Pattern.compile("^(\\d+)\\.00?$");
 
+    // Column indexes. A column that the table lacks is -1, and its cells read as empty.
     private final int name;
     private final int firstName;
     private final int lastName;
@@ -119,7 +120,6 @@ public final class PersonColumns {
                 .orElse(present.isEmpty() ? -1 : present.get(0));
     }
 
-    /** All columns with ids, logins or e-mail addresses. */
     List<Integer> idColumns() {
         return ids;
     }

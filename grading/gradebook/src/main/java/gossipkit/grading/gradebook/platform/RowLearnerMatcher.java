@@ -15,14 +15,14 @@ public final class RowLearnerMatcher {
 
     private final Roster roster;
     private final PersonColumns columns;
-    private final int group;
+    private final int groupColumn;
     private final Function<String, Optional<NameMatch>> submissions;
 
     /** @param submissions gives the authors if a text is the name of a submission */
     public RowLearnerMatcher(Roster roster, Table table, Function<String, Optional<NameMatch>> submissions) {
         this.roster = roster;
         this.columns = new PersonColumns(table);
-        this.group = table.indexOf(PersonColumns.GROUP);
+        this.groupColumn = table.indexOf(PersonColumns.GROUP);
         this.submissions = submissions;
     }
 
@@ -40,7 +40,7 @@ public final class RowLearnerMatcher {
 
     /** Warns and returns true if the row's name is not on the roster. Throws a {@link UsageError} for a typo. */
     public boolean skipsUnknownName(InputRow row, UnknownNamePolicy unknown) {
-        Optional<String> name = nameIn(row, columns, group);
+        Optional<String> name = nameIn(row, columns, groupColumn);
         if (name.isEmpty() || mentionsSomebody(row)) {
             name.ifPresent(unknown::addFitted);
             return false;
@@ -57,11 +57,11 @@ public final class RowLearnerMatcher {
     }
 
     /** What the row calls its learner or team: the name, or else an id, or else the group. */
-    static Optional<String> nameIn(InputRow row, PersonColumns columns, int group) {
+    static Optional<String> nameIn(InputRow row, PersonColumns columns, int groupColumn) {
         return Stream.of(
                         Stream.of(columns.name(row)),
                         columns.idColumns().stream().map(row::cell),
-                        Stream.of(row.cell(group)))
+                        Stream.of(row.cell(groupColumn)))
                 .flatMap(Function.identity())
                 .filter(cell -> !cell.isEmpty())
                 .findFirst();
@@ -105,15 +105,15 @@ public final class RowLearnerMatcher {
             return row.wrong(ids.get(0), cause);
         }
         return row.wrong(
-                group >= 0 ? group : name >= 0 ? name : columns.idColumns().get(0), cause);
+                groupColumn >= 0 ? groupColumn : name >= 0 ? name : columns.idColumns().get(0), cause);
     }
 
-    /** The learners on whom the row's name and all its known ids agree. The team cell counts only without both. */
+    /** The learners on whom the row's name and all its known ids agree. A row with neither names a team. */
     private NameMatch match(InputRow row) {
         String name = columns.name(row);
         List<Integer> ids = filledIds(row);
         if (name.isEmpty() && ids.isEmpty()) {
-            return NameMatch.of(List.of()).orTeam(roster.teams().named(row.cell(group)));
+            return NameMatch.of(List.of()).orTeam(roster.teams().named(row.cell(groupColumn)));
         }
         NameMatch named = name.isEmpty() ? NameMatch.of(List.of()) : byName(name);
         List<List<Learner>> ownersOfIds = ids.stream()

@@ -63,7 +63,7 @@ public record SubmissionStatus(State state, Optional<String> lateness) {
         return new SubmissionStatus(state, lateness);
     }
 
-    /** How late the submission is by Moodle's own due date; empty if the status does not say. */
+    /** How late the submission is by Moodle's own due date: zero if on time, empty if the status does not say. */
     public Optional<Duration> delay() {
         if (lateness.isEmpty() && state != State.SUBMITTED) {
             return Optional.empty();

@@ -13,6 +13,7 @@ import java.util.List;
 record TeamSpelling(String letters, List<String> labels) {
 
     static TeamSpelling of(String name) {
+        // The pattern splits off a capital that ends a word, so that "TeamB" equals "Team B".
         List<String> words = NormalizedWords.of(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu}\\b)", " ")).stream()
                 .filter(word -> !PersonColumns.GROUP.keys().contains(word))
                 .map(word -> Roster.withoutZeros(word).orElse(word))

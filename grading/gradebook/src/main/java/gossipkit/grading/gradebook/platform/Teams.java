@@ -54,7 +54,7 @@ public final class Teams {
         labWords.addAll(NormalizedWords.of(lab));
     }
 
-    boolean isOfLab(String part) {
+    boolean hasOnlyLabWords(String part) {
         return labWords.containsAll(NormalizedWords.of(part));
     }
 

@@ -23,7 +23,7 @@ public final class TypedNameMatcher {
         return EXTENSION.matcher(name).replaceFirst("");
     }
 
-    /** The learner or team that wrote a submission. {@code shared} comes from {@link NamePartMatcher#sharedBy}. */
+    /** Finds the author. {@code shared} has the parts that most names contain: see {@link NamePartMatcher#sharedBy}. */
     public NameMatch find(String typed, Set<String> shared) {
         return find(typed, name -> new NamePartMatcher(roster, name, shared).match());
     }
@@ -41,7 +41,7 @@ public final class TypedNameMatcher {
         return whole.learners().isEmpty() ? matchNameWithNumber(name).orElseGet(() -> byParts.apply(name)) : whole;
     }
 
-    /** Matches a name that is followed by a number, as in {@code Ada Byron_4711}. */
+    /** Matches a name with a number, as in {@code Ada Byron_4711}. The match is unclear if the roster's ids differ. */
     private Optional<NameMatch> matchNameWithNumber(String name) {
         Matcher parts = WITH_NUMBER.matcher(name);
         List<Learner> named = parts.matches() ? roster.withNameOrId(parts.group(1)) : List.of();

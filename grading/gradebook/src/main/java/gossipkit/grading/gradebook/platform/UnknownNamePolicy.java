@@ -33,7 +33,6 @@ public final class UnknownNamePolicy {
         }
     }
 
-    /** Notes all names in that table as fitted. */
     public void addFitted(Table table) {
         PersonColumns columns = new PersonColumns(table);
         table.rows()
@@ -69,7 +68,7 @@ public final class UnknownNamePolicy {
         }
         Optional<String> meant =
                 NearestNames.misspelt(comparisonKey(name), validNames.keySet()).map(validNames::remove);
-        // If ids are consecutive, each unknown id is close to several, so closeness suggests no typo.
+        // The nearest name is now removed. If a second one is near too, as with consecutive ids, assume no typo.
         boolean isInSeries = name.matches(".*\\d.*")
                 && NearestNames.misspelt(comparisonKey(name), validNames.keySet())
                         .isPresent();

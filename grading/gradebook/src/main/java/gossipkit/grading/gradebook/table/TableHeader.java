@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 /**
  * The header line of a table. Finding it also chooses among the {@link CellGrid}s that a file can be split into.
  *
- * @param grid the grid in which the table was found
  * @param index of the header among the grid's lines; -1 if the file has none
  */
 record TableHeader(CellGrid grid, int index, List<String> names) {
@@ -99,9 +98,9 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
 
     /** Of two equally good separators, the one that splits earlier wins. */
     private static long firstColumnChars(CellGrid grid) {
-        int subject = emptyLeftColumns(grid);
+        int firstColumn = emptyLeftColumns(grid);
         return grid.lines().stream()
-                .mapToLong(line -> line.cell(subject).length())
+                .mapToLong(line -> line.cell(firstColumn).length())
                 .sum();
     }
 

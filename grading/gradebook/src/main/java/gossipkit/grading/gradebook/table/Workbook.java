@@ -92,6 +92,7 @@ final class Workbook {
 
     private List<CellGrid> read(byte[] bytes) throws IOException {
         List<CellGrid> grids = new ArrayList<>();
+        // The two options: read cell formats, and turn a cell that cannot be parsed into an error cell.
         try (ReadableWorkbook book =
                 new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(true, true))) {
             for (Sheet sheet : book.getSheets().toList()) {

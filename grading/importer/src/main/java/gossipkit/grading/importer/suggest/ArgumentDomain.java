@@ -42,8 +42,8 @@ final class ArgumentDomain {
     private final List<String> alphabet;
     private final IntSummaryStatistics sizes;
     private final IntSummaryStatistics separators;
-    private final boolean isGrid;
-    private final Set<String> vocabulary = new HashSet<>();
+    private final boolean isGrid; // some text has three or more lines, and no text has lines of unequal length
+    private final Set<String> vocabulary = new HashSet<>(); // empty unless most words occur in the reference
     private final Set<String> characterClassPairs = new HashSet<>();
     private final Set<InputNovelty> noveltiesInExamples = EnumSet.noneOf(InputNovelty.class);
     private final Map<Term, Set<InputNovelty>> cache = new HashMap<>();
@@ -54,11 +54,11 @@ final class ArgumentDomain {
                 .flatMap(one -> ReferenceConstants.numberOf(one).stream())
                 .sorted()
                 .toList();
-        BigDecimal largest =
+        BigDecimal constantLimit =
                 numbers.stream().map(one -> one.abs().scaleByPowerOfTen(2)).reduce(CONSTANT_MAX, BigDecimal::max);
         landmarks = Stream.concat(
                         numbers.stream(),
-                        constants.numbers().stream().filter(one -> one.abs().compareTo(largest) <= 0))
+                        constants.numbers().stream().filter(one -> one.abs().compareTo(constantLimit) <= 0))
                 .toList();
         magnitudeMax = landmarks.stream()
                 .map(BigDecimal::abs)
@@ -82,8 +82,8 @@ final class ArgumentDomain {
         examples.stream().filter(Term::isContainer).forEach(one -> noveltiesInExamples.addAll(noveltyOfElements(one)));
 
         Set<String> keywords =
-                constants.strings().stream().flatMap(StringTokens::words).collect(Collectors.toSet());
-        List<String> words = texts.stream().flatMap(StringTokens::words).toList();
+                constants.strings().stream().flatMap(StringTokens::lowerCaseWords).collect(Collectors.toSet());
+        List<String> words = texts.stream().flatMap(StringTokens::lowerCaseWords).toList();
         if (words.stream().filter(keywords::contains).count() * 2 > words.size()) {
             vocabulary.addAll(keywords);
             vocabulary.addAll(words);
@@ -107,7 +107,7 @@ final class ArgumentDomain {
         return List.copyOf(alphabet);
     }
 
-    /** The adjacent pairs in the text's shape, with its start and end: all letters count as one, as do all digits. */
+    /** The pairs of adjacent characters, with start and end marks. All letters count as one, as do all digits. */
     private static List<String> pairsOf(String text) {
         String shape = "\0" + StringTokens.shape(text).replace('A', 'a') + "\0";
         return IntStream.range(1, shape.length())
@@ -198,7 +198,7 @@ final class ArgumentDomain {
             return Set.of(InputNovelty.MALFORMED);
         } else if (!alphabet.containsAll(StringTokens.characters(text))) {
             return Set.of(InputNovelty.CHARACTER);
-        } else if (!vocabulary.isEmpty() && !StringTokens.words(text).allMatch(vocabulary::contains)) {
+        } else if (!vocabulary.isEmpty() && !StringTokens.lowerCaseWords(text).allMatch(vocabulary::contains)) {
             return Set.of(InputNovelty.WORD);
         }
         return text.isEmpty() || characterClassPairs.containsAll(pairsOf(text))

@@ -47,7 +47,7 @@ final class CohortSearch {
         this.progress = progress;
     }
 
-    /** Finds a minimal test for each submission that differs on an input. The inputs must be sorted best first. */
+    /** Finds <i>witnesses</i>: minimal tests on which a submission differs. The inputs must be sorted best first. */
     List<FuzzedInput> witnesses(List<FuzzedInput> inputs, Predicate<Sequence> variantsPass) {
         forEachSubmission(
                 "comparing submissions",
@@ -65,11 +65,11 @@ final class CohortSearch {
                         .mapToInt(input -> contested.contains(input) ? 1 : -1)
                         .sum()));
         List<FuzzedInput> witnesses = new ArrayList<>();
-        try (SequenceProcess majority = typical.map(this::open).orElse(null)) {
+        try (SequenceProcess majority = typical.map(this::open).orElse(null)) { // null if nothing is contested
             Predicate<Sequence> uncontested =
                     majority == null ? variantsPass : variantsPass.and(test -> oracle.passes(majority, test));
             forEachSubmission("minimising", differences.keySet(), (name, search) -> {
-                List<FuzzedInput> own = new ArrayList<>();
+                List<FuzzedInput> own = new ArrayList<>(); // the inputs that are not contested
                 List<FuzzedInput> common = new ArrayList<>();
                 differences
                         .get(name)
@@ -115,8 +115,7 @@ final class CohortSearch {
         return answers;
     }
 
-    /** For each submission that was not compared on all inputs, the reason. */
-    SortedMap<String, String> incomplete() {
+    SortedMap<String, String> whyIncompleteBySubmission() {
         return incomplete;
     }
 

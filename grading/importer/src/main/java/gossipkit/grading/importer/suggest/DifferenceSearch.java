@@ -18,7 +18,9 @@ import java.util.function.Predicate;
 /** Finds the inputs on which a mutant or submission differs from the reference, and shrinks one to a minimal test. */
 final class DifferenceSearch {
 
+    /** A <i>stop</i> is a call that reaches a limit or forbidden code. */
     private static final int STOPS_MAX = 3;
+
     private static final int CANDIDATES_MAX = 300;
     private static final int MINIMISATIONS_MAX = 4;
     private static final int TRIES_MAX = 600;
@@ -30,6 +32,7 @@ final class DifferenceSearch {
     private static final int SHORT_LIMIT_FACTOR = 20;
 
     private static final long SHORT_LIMIT_MIN = 5_000;
+    private static final long FULL_LIMIT = Long.MAX_VALUE;
 
     private static final SequenceComparison CUT_SHORT = new SequenceComparison(
             Result.UNKNOWN, 0, "was stopped here too, under a lower limit than in earlier tests");
@@ -39,7 +42,7 @@ final class DifferenceSearch {
     private final ArgumentDomains domains;
     private long tries;
     private long stoppedSteps;
-    private FuzzedInput smallest;
+    private FuzzedInput smallest; // the last input that differs() has accepted
 
     DifferenceSearch(SequenceProcess process, ReferenceOracle oracle, ArgumentDomains domains) {
         this.process = process;
@@ -53,7 +56,7 @@ final class DifferenceSearch {
         List<SequenceComparison> all = new ArrayList<>();
         int stops = 0;
         while (all.size() < inputs.size() && stops < STOPS_MAX && !process.hasGivenUp()) {
-            PlaySettings settings = oracle.settings(false).limitedTo(stops == 0 ? Long.MAX_VALUE : oracle.stepsMax());
+            PlaySettings settings = oracle.settings(false).limitedTo(stops == 0 ? FULL_LIMIT : oracle.stepsMax());
             for (SequenceComparison one : process.compareSome(sequences.subList(all.size(), inputs.size()), settings)) {
                 all.add(one);
                 stops += one.result() == Result.STOPPED ? 1 : 0;
@@ -71,7 +74,7 @@ final class DifferenceSearch {
             boolean useShortLimit =
                     all.stream().filter(DifferenceSearch::isStop).count() >= stopsMax;
             PlaySettings settings = oracle.settings(true)
-                    .limitedTo(useShortLimit ? shortLimit(oracle.stepsOf(test.sequence())) : Long.MAX_VALUE);
+                    .limitedTo(useShortLimit ? shortLimit(oracle.stepsOf(test.sequence())) : FULL_LIMIT);
             process.compareSome(List.of(test.sequence()), settings)
                     .forEach(one -> all.add(useShortLimit && isStop(one) ? CUT_SHORT : one));
         }
@@ -125,7 +128,7 @@ final class DifferenceSearch {
                 start.sequence().statements().stream()
                         .map(one -> new ShrinkableStatement(one.id(), one.call()))
                         .toList(),
-                steps -> differs(sequenceOf(steps), smallest, variantsPass, alone, !alone),
+                calls -> differs(sequenceOf(calls), smallest, variantsPass, alone, !alone),
                 () -> tries >= TRIES_MAX || isStoppedStepBudgetSpent());
         FuzzedInput found = smallest;
         // Only the whole limit tells slow code from endless code.
@@ -136,9 +139,9 @@ final class DifferenceSearch {
         return Optional.of(found).filter(any -> reliable);
     }
 
-    private static Sequence sequenceOf(List<ShrinkableStatement> steps) {
-        return new Sequence(steps.stream()
-                        .map(step -> new Statement(step.id(), step.call(), Term.ANY))
+    private static Sequence sequenceOf(List<ShrinkableStatement> calls) {
+        return new Sequence(calls.stream()
+                        .map(one -> new Statement(one.id(), one.call(), Term.ANY))
                         .toList())
                 .normalised();
     }
@@ -160,7 +163,7 @@ final class DifferenceSearch {
             return false;
         }
         PlaySettings settings =
-                oracle.settings(alone).limitedTo(useShortLimit ? shortLimit(answer.steps()) : Long.MAX_VALUE);
+                oracle.settings(alone).limitedTo(useShortLimit ? shortLimit(answer.steps()) : FULL_LIMIT);
         for (SequenceComparison one : process.compareSome(List.of(test), settings)) {
             tries += one.result() == Result.LOST ? TRIES_MAX : 0;
             stoppedSteps += isStop(one) ? settings.steps() : 0;

@@ -10,7 +10,7 @@ import java.util.Set;
  * An input that the fuzzer for suggested tests has found: a sequence of calls with the reference's answers.
  *
  * @param size how long the sequence is to read; smaller inputs make better tests
- * @param probes the coverage probes that the sequence reaches in the reference
+ * @param probes the points in the reference's code that the sequence reaches, by the number of their coverage probe
  */
 record FuzzedInput(
         Sequence sequence, Set<InputNovelty> novelty, InputNovelty.Distance distance, int size, BitSet probes) {

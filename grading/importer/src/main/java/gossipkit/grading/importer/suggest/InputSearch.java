@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /**
  * Generates inputs for suggested tests by coverage-guided fuzzing of the reference. It varies the tests' own call
  * sequences, the best input for each coverage probe, and inputs that reach the line of a mutant.
+ * A <i>probe</i> records that a point in the code was reached. An input's <i>path</i> is the set of its probes.
  */
 final class InputSearch {
 

@@ -27,7 +27,7 @@ import javax.lang.model.SourceVersion;
 /** Writes the calls and values of one suggested test as Java expressions, and names and types its variables. */
 final class JavaExpressions {
 
-    private static final int MAP_OF_MAX = 10;
+    private static final int MAP_OF_MAX = 10; // Map.of takes no more entries
 
     private final TestImports imports;
     private final ReferenceTypes types;
@@ -149,7 +149,7 @@ final class JavaExpressions {
         }
         StringJoiner arguments = new StringJoiner(", ", "<", ">").setEmptyValue("");
         Stream.of(types.get(call.type()).getTypeParameters())
-                .forEach(variable -> arguments.add(typeArgument(variable, call.type(), sequence)));
+                .forEach(variable -> arguments.add(typeArgumentFromPassedValues(variable, call.type(), sequence)));
         return typeOf(call) + arguments;
     }
 
@@ -181,8 +181,7 @@ final class JavaExpressions {
                 .orElse("var");
     }
 
-    /** Infers a type argument from the values that the sequence passes for it. */
-    private String typeArgument(TypeVariable<?> variable, String owner, Sequence sequence) {
+    private String typeArgumentFromPassedValues(TypeVariable<?> variable, String owner, Sequence sequence) {
         Pattern use = Pattern.compile("\\b" + Pattern.quote(variable.getName()) + "\\b");
         Set<String> passed = new TreeSet<>();
         for (Term call : sequence.calls().stream()

@@ -67,13 +67,12 @@ final class RecordedCalls {
 
     private Sequence withWritableCallsOnly(Sequence recorded) {
         return new Sequence(recorded.statements().stream()
-                        .filter(one -> one.call().nodes().allMatch(this::isWritable))
+                        .filter(one -> one.call().nodes().allMatch(this::isWritableAsJava))
                         .toList())
                 .normalised();
     }
 
-    /** Whether a test can express the value in Java source. */
-    private boolean isWritable(Term node) {
+    private boolean isWritableAsJava(Term node) {
         return switch (node.kind()) {
             case OBJECT -> false;
             case LITERAL, ARRAY, NEW, STATIC_CALL ->
@@ -116,7 +115,7 @@ final class RecordedCalls {
 
     /** Adds calls which check that an object equals itself, and does not equal an object of an unrelated class. */
     private void addContractOfEquals(Term equals) {
-        Term self = Term.variable(-1, equals.type());
+        Term self = Term.variable(-1, equals.type()); // -1: the fuzzer binds it to an object later
         add(equals.with(List.of(self, self)));
         add(equals.with(List.of(self, LiteralTerms.of("x"))));
     }
@@ -166,12 +165,12 @@ final class RecordedCalls {
         return callsByMember.values().stream().flatMap(Set::stream);
     }
 
-    /** The example calls of each member that a suggested test may use. */
+    /** The example calls of each method, constructor or field that a suggested test may use. */
     List<List<Term>> callsByMember() {
         return callsByMember.values().stream().map(List::copyOf).toList();
     }
 
-    /** The members that the tests call, also with arguments that cannot be written as Java source. */
+    /** The methods and constructors that the tests call, even with arguments that cannot be written as Java. */
     Set<Term> called() {
         return called;
     }

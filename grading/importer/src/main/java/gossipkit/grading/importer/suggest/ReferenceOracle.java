@@ -54,7 +54,7 @@ final class ReferenceOracle {
         this.examples = examples;
         this.types = types;
         this.conventions = conventions;
-        this.ignoresOrder = conventions.ignoreOrder();
+        this.ignoresOrder = conventions.anyTestIgnoresOrder();
         this.constructors = examples.constructors();
         stepsMax = process.limits().steps() / STEPS_MARGIN_MIN;
         long[] stepsOfExamples = play(examples.sequences()).stream()
@@ -123,12 +123,12 @@ final class ReferenceOracle {
                 .collect(Collectors.joining());
     }
 
-    /** The members whose answer has differed between two runs. */
+    /** The methods, constructors and fields whose answer has differed between two runs. */
     Set<Term> varying() {
         return varying;
     }
 
-    /** The exceptions that each member has thrown, although no test of the lab expects them of it. */
+    /** The exceptions that each method or constructor has thrown, although no test of the lab expects them of it. */
     Map<Term, SortedSet<String>> unexpected() {
         return unexpected;
     }
@@ -161,7 +161,7 @@ final class ReferenceOracle {
         return new Sequence(agreed);
     }
 
-    /** Keeps only what a test may assert: output of methods that print, and arguments that a call works on. */
+    /** Keeps the output of methods that print, and arguments that a call works on. {@code ANY} is not asserted. */
     private Statement assertable(Statement played) {
         Term call = played.call();
         if (!played.printed().text().isEmpty()) {

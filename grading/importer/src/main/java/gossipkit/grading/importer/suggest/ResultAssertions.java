@@ -22,27 +22,26 @@ record ResultAssertions(
 
     /** Whether one assertion is enough, so that the result needs no variable. */
     boolean needsOneAssertion(Term expected) {
-        return expected.isExact() || expected.parts().isEmpty() || isFlatArray(expected);
+        return expected.isExact() || expected.parts().isEmpty() || fitsAssertArrayEquals(expected);
     }
 
-    /** @param primitive whether the expression has a primitive type */
-    void expect(Term expected, String actual, boolean primitive) {
+    void expect(Term expected, String actual, boolean actualIsPrimitive) {
         if (expected.kind() == Kind.NULL || expected.kind() == Kind.OBJECT) {
             add(expected.kind() == Kind.NULL ? "assertNull" : "assertNotNull", actual);
-        } else if (expected.isLiteralOf(Boolean.class) && primitive) {
+        } else if (expected.isLiteralOf(Boolean.class) && actualIsPrimitive) {
             add(Boolean.parseBoolean(expected.text()) ? "assertTrue" : "assertFalse", actual);
         } else if (expected.isFloatingPoint()) {
             expectWithTolerance(expected, actual);
         } else if (expected.isExact()) {
             add(
                     "assertEquals",
-                    primitive || conventions.junit() == JunitVersion.FIVE
+                    actualIsPrimitive || conventions.junit() == JunitVersion.FIVE
                             ? sourceOf(expected)
                             : expressions.boxed(withoutCollectionTypes(expected)),
                     actual);
-        } else if (isFlatArray(expected)) {
+        } else if (fitsAssertArrayEquals(expected)) {
             add("assertArrayEquals", sourceOf(expected), actual);
-        } else if (expected.kind() != Kind.ANY) {
+        } else if (expected.kind() != Kind.ANY) { // ANY is not asserted
             expectParts(expected, actual);
         }
     }
@@ -57,11 +56,10 @@ record ResultAssertions(
         add("assertEquals", sourceOf(rounded), actual, sourceOf(tolerance));
     }
 
-    /** Whether one assertArrayEquals can compare that result. */
-    private boolean isFlatArray(Term expected) {
+    private boolean fitsAssertArrayEquals(Term expected) {
         return conventions.junit() != JunitVersion.THREE
                 && expected.kind() == Kind.ARRAY
-                && expected.parts().stream().allMatch(part -> part.isExact() || isFlatArray(part));
+                && expected.parts().stream().allMatch(part -> part.isExact() || fitsAssertArrayEquals(part));
     }
 
     private void expectParts(Term expected, String actual) {

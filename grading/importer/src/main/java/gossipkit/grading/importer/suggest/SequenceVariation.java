@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** The fuzzer's step for call sequences: derives a new one from two by varying, adding, dropping or splicing calls. */
+/** Derives a new list of calls from two others for the fuzzer, by varying, adding, dropping or splicing calls. */
 final class SequenceVariation {
 
     private static final int LENGTH_MAX = 150;
@@ -135,6 +135,7 @@ final class SequenceVariation {
                 .toList();
     }
 
+    /** The id is a placeholder, which {@link #insert} replaces. */
     private static Statement statementOf(Term call) {
         return new Statement(
                 Integer.MIN_VALUE, call, call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : Term.ANY);

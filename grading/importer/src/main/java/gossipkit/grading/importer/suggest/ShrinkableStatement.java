@@ -36,7 +36,7 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
     }
 
     private static UnaryOperator<ShrinkableStatement> replacing(Term value, Term other) {
-        return step -> new ShrinkableStatement(step.id, step.call.map(node -> node.equals(value) ? other : node));
+        return one -> new ShrinkableStatement(one.id, one.call.map(node -> node.equals(value) ? other : node));
     }
 
     private static Stream<Term> withSimplerPart(Term parent) {

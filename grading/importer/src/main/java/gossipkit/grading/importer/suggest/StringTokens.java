@@ -22,8 +22,7 @@ final class StringTokens {
         return TOKEN.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    /** The words in lower case. */
-    static Stream<String> words(String text) {
+    static Stream<String> lowerCaseWords(String text) {
         return tokens(text).stream()
                 .filter(token -> Character.isLetter(token.codePointAt(0)))
                 .map(word -> word.toLowerCase(Locale.ROOT));

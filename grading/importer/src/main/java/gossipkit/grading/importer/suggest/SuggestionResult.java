@@ -36,7 +36,7 @@ public record SuggestionResult(
         int inputs,
         int dropped) {
 
-    /** How many submissions fail any of the enabled tests. */
+    /** How many submissions fail any enabled test. A test is disabled if most submissions with full marks fail it. */
     public long failingSubmissionCount() {
         return countOfEnabled(Suggestion::failingSubmissions);
     }

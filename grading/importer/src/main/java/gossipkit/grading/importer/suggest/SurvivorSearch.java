@@ -22,18 +22,17 @@ final class SurvivorSearch {
     private final List<BitSet> probesByMutant = new ArrayList<>();
     private final SortedMap<Integer, FuzzedInput> witnesses = new TreeMap<>();
 
-    /** @param places the line of each probe in the reference */
     SurvivorSearch(
             List<TestSuggester.Mutant> mutants,
-            List<Failure.Place> places,
+            List<Failure.Place> lineOfProbe,
             SequenceProcess process,
             DifferenceSearch search) {
         this.mutants = mutants;
         this.process = process;
         this.search = search;
         for (TestSuggester.Mutant mutant : mutants) {
-            probesByMutant.add(IntStream.range(0, places.size())
-                    .filter(probe -> places.get(probe).equals(mutant.place()))
+            probesByMutant.add(IntStream.range(0, lineOfProbe.size())
+                    .filter(probe -> lineOfProbe.get(probe).equals(mutant.place()))
                     .collect(BitSet::new, BitSet::set, BitSet::or));
         }
     }
@@ -48,6 +47,7 @@ final class SurvivorSearch {
                 .filter(mutant -> distanceOf(mutant).compareTo(InputNovelty.Distance.EDGE) > 0);
     }
 
+    /** How unusual the input of the mutant's test is. Without a test it is INVALID, so that any test is better. */
     private InputNovelty.Distance distanceOf(int mutant) {
         return witnesses.containsKey(mutant) ? witnesses.get(mutant).distance() : InputNovelty.Distance.INVALID;
     }

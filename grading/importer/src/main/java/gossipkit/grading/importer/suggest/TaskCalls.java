@@ -23,7 +23,7 @@ final class TaskCalls {
         return byTask.size() > 1;
     }
 
-    /** Ranks tasks by: calls the asserted method, calls most of the test's methods, has the fewest other calls. */
+    /** Prefers a task that calls the test's last method, then most of its methods, then the least share of others. */
     String taskOf(Sequence test) {
         List<Term> used = membersOf(test);
         Comparator<List<Term>> fit = Comparator.comparing((List<Term> called) ->

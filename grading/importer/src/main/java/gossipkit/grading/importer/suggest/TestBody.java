@@ -108,16 +108,16 @@ final class TestBody {
     }
 
     private void actAndAssert(Statement last) {
-        Term call = withNamedArguments(last);
+        Term call = putAssertedArgumentsInVariables(last);
         int start = lines.size();
-        boolean prints = last.printed().kind() != Kind.ANY;
+        boolean prints = last.printed().kind() != Kind.ANY; // ANY is not asserted
         if (last.result().kind() != Kind.ANY && call.kind() != Kind.NEW) {
             boolean usedOnce = assertions.needsOneAssertion(last.result());
             String actual = usedOnce ? expressions.of(call) : assign(last, "result");
             assertions.expect(
                     last.result(),
                     call.isComparison() ? "Integer.signum(" + actual + ")" : actual,
-                    !call.text().endsWith(";"));
+                    !call.text().endsWith(";")); // the descriptor of an object result ends with ";"
         } else if (prints || !call.equals(last.call())) {
             lines.add(expressions.of(call) + ";");
         } else if (conventions.junit() == JunitVersion.FIVE) {
@@ -134,8 +134,7 @@ final class TestBody {
         }
     }
 
-    /** Puts each argument that is asserted after the call into a variable. */
-    private Term withNamedArguments(Statement last) {
+    private Term putAssertedArgumentsInVariables(Statement last) {
         Term call = last.call();
         for (int index = 0; index < last.arguments().size(); index++) {
             if (last.arguments().get(index).kind() != Kind.ANY) {

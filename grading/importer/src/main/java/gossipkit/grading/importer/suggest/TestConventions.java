@@ -64,8 +64,7 @@ record TestConventions(
                 IgnoredOutput.in(checks.lab().project().tests(true).values()));
     }
 
-    /** Whether any test accepts a list in any order. */
-    boolean ignoreOrder() {
+    boolean anyTestIgnoresOrder() {
         return words.stream().anyMatch(IGNORES_ORDER.asMatchPredicate());
     }
 }

@@ -118,7 +118,7 @@ final class TestFile {
     String source() {
         String superclass =
                 conventions.junit() == JunitVersion.THREE ? " extends " + imports.name(JunitVersion.THREE.marker) : "";
-        return imports.header()
+        return imports.packageAndImports()
                 + "/** Generated tests. They expect what the reference does: keep only those that the exercise's text justifies. */\n"
                 + "public class " + ClassFiles.simpleName(className) + superclass + " {\n\n"
                 + indented(String.join("\n", methods.values()))

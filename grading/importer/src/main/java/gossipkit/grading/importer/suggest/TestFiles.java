@@ -70,8 +70,7 @@ final class TestFiles {
                 .forEach(name -> fileOfTest.get(test).disable(name, reason));
     }
 
-    /** The task of each file, by its path. */
-    SortedMap<String, String> tasks() {
+    SortedMap<String, String> taskByPath() {
         SortedMap<String, String> tasks = new TreeMap<>();
         files.forEach((place, file) -> tasks.put(file.path(), place.task()));
         return tasks;

@@ -72,8 +72,7 @@ final class TestImports {
         return method + "(" + String.join(", ", arguments) + ");";
     }
 
-    /** The file's package and imports. */
-    String header() {
+    String packageAndImports() {
         return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + block(assertions) + block(types);
     }
 

@@ -96,12 +96,12 @@ public final class TestSuggester implements AutoCloseable {
                         .map(test -> selection.resultsOf(test).withSource(files.method(test)))
                         .toList(),
                 files.sources(),
-                files.tasks(),
+                files.taskByPath(),
                 selection.smallestByMutant(),
                 selection.smallerThan(chosen),
                 untested.find(),
                 untested.unexpectedExceptions(reference),
-                cohortSearch.incomplete(),
+                cohortSearch.whyIncompleteBySubmission(),
                 inputs.size(),
                 found.size() - valid.size());
     }

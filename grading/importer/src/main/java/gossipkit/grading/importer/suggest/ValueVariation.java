@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** The fuzzer's step for values: changes one argument slightly, using values from the tests and the reference. */
+/** Changes one argument of a call slightly for the fuzzer, using values from the tests and the reference. */
 final class ValueVariation {
 
     private static final int SMALL_BOUND = 12;
@@ -49,12 +49,11 @@ final class ValueVariation {
     Term vary(Term call, List<Term> reusableValues) {
         currentReusableValues = reusableValues;
         return call.arguments().size() > 1 && random.oneIn(SMALL_BOUND)
-                ? withSharedArgument(call)
+                ? swapOrRepeatArgumentOfSameType(call)
                 : varyOnePart("", call);
     }
 
-    /** Swaps two arguments of one type, or passes one of them twice. */
-    private Term withSharedArgument(Term call) {
+    private Term swapOrRepeatArgumentOfSameType(Term call) {
         Type[] parameters = Type.getArgumentTypes(call.descriptor());
         int from = random.below(parameters.length);
         int to = random.below(parameters.length);
@@ -75,12 +74,12 @@ final class ValueVariation {
         int index = parent.parts().size() - 1 - random.below(parent.arguments().size());
         return parent.withPart(
                 index,
-                value(
+                varyValue(
                         ArgumentDomains.placeOf(place, parent, index),
                         parent.parts().get(index)));
     }
 
-    private Term value(String place, Term value) {
+    private Term varyValue(String place, Term value) {
         ArgumentDomain domain = domains.at(place);
         Term other = exampleFor(value, domain);
         Term reusable = random.of(currentReusableValues);
@@ -93,7 +92,7 @@ final class ValueVariation {
         } else if (random.oneIn(8) || value.kind() == Kind.NULL) {
             return other;
         } else if (value.kind() == Kind.LITERAL) {
-            return literal(value, domain, other, reusable);
+            return varyLiteral(value, domain, other, reusable);
         } else if (value.isContainer() && random.oneIn(2)) {
             return value.with(random.edited(value.parts(), other.kind() == value.kind() ? other.parts() : List.of()));
         }
@@ -109,18 +108,18 @@ final class ValueVariation {
         return changesType || example.contains(Kind.VARIABLE) ? value : example;
     }
 
-    private Term literal(Term literal, ArgumentDomain domain, Term other, Term reusable) {
-        Object value = LiteralTerms.value(literal).orElse(null);
+    private Term varyLiteral(Term literal, ArgumentDomain domain, Term other, Term reusable) {
+        Object value = LiteralTerms.value(literal).orElse(null); // null for an enum constant
         Optional<BigDecimal> number = ReferenceConstants.numberOf(literal);
         if (number.isPresent()) {
             return withNumber(
                     literal,
-                    number(
+                    varyNumber(
                             number.get(),
                             domain,
                             ReferenceConstants.numberOf(reusable).orElse(BigDecimal.ONE)));
         } else if (value instanceof String text) {
-            return LiteralTerms.of(text(text, domain, ArgumentDomain.isText(other) ? other.text() : ""));
+            return LiteralTerms.of(varyText(text, domain, ArgumentDomain.isText(other) ? other.text() : ""));
         } else if (value instanceof Character) {
             return literal.withText(character(domain).substring(0, 1));
         } else if (value instanceof Boolean flag) {
@@ -150,7 +149,7 @@ final class ValueVariation {
     }
 
     /** A new number from the old one, a reusable one, or a landmark: a number in the tests or the reference. */
-    private BigDecimal number(BigDecimal old, ArgumentDomain domain, BigDecimal reusable) {
+    private BigDecimal varyNumber(BigDecimal old, ArgumentDomain domain, BigDecimal reusable) {
         BigDecimal landmark = random.of(domain.landmarks());
         BigDecimal step = BigDecimal.valueOf(random.oneIn(2) ? 1 : -1, Math.max(0, random.oneIn(2) ? old.scale() : 0));
         return switch (random.below(9)) {
@@ -185,7 +184,7 @@ final class ValueVariation {
         }
     }
 
-    private String text(String old, ArgumentDomain domain, String other) {
+    private String varyText(String old, ArgumentDomain domain, String other) {
         String constant = constants.strings().isEmpty() ? other : random.of(constants.strings());
         List<String> parts = switch (random.below(10)) {
             case 0 -> random.oneIn(2) ? List.of(constant) : random.edited(StringTokens.tokens(old), List.of(constant));
@@ -210,7 +209,7 @@ final class ValueVariation {
     private String similarToken(String token, ArgumentDomain domain) {
         char kind = StringTokens.shape(token).charAt(0);
         if (kind == '0' && random.oneIn(2)) {
-            return number(new BigDecimal(token), domain, BigDecimal.ONE)
+            return varyNumber(new BigDecimal(token), domain, BigDecimal.ONE)
                     .abs()
                     .toBigInteger()
                     .toString();

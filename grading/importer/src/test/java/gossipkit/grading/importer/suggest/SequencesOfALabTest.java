@@ -123,7 +123,7 @@ class SequencesOfALabTest {
         TestFiles files = new TestFiles(tests, lab, tasks, types, conventions(JunitVersion.FIVE));
         files.disable(tests.get(0), "most disagree");
 
-        assertThat(files.tasks().values()).containsExactly("add-up", "empty");
+        assertThat(files.taskByPath().values()).containsExactly("add-up", "empty");
         assertThat(files.sources().get("shop/TillAddUpSuggestedTest.java"))
                 .contains("till.add(7)")
                 .doesNotContain("//");

@@ -44,7 +44,7 @@ record GradescopeMetadata(JsonNode root) {
         }
         BigDecimal total =
                 number("total_points", root.at("/assignment/total_points").asText("100"));
-        // Unless the course sets them, the autograder's points are the covered percentage of the total.
+        // coverage.points() is the percentage of the mark that is graded here. By default it scales the total.
         BigDecimal byCourse =
                 coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));
         BigDecimal pointsMax = autograderWeight()

@@ -79,14 +79,14 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
 
     @Override
     protected ExitStatus execute() {
-        Lab lab = Labs.flagship();
+        Lab lab = Labs.flagship(); // the default lab of this package
         CourseGuard.require(equipment.kit(), lab);
         Seed seed = seedOption.seed();
         Submission upload = new Submission(NAME, Optional.empty(), NAME, new TreeMap<>(Map.of(NAME, folder)));
         GradeReport code = new LearnersView(false, !seed.hidden())
                 .of(gradeCode(upload, lab, seed.value()))
                 .forUpload();
-        // A package has the reference only if it is to grade tests.
+        // A learners' kit has no reference. A package has the reference only if it is to grade tests.
         Optional<OwnTestsReport> tests =
                 equipment.kit().isLearners() ? Optional.empty() : Optional.of(gradeTests(upload, lab, seed));
         if (code.verdict() == Verdict.GRADER_ERROR) {
@@ -118,8 +118,8 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         }
     }
 
-    private OwnTestsReport gradeTests(Submission upload, Lab lab, Seed ofCode) {
-        long seed = TestsWorker.seedOfTests(ofCode);
+    private OwnTestsReport gradeTests(Submission upload, Lab lab, Seed seedOfCode) {
+        long seed = TestsWorker.seedOfTests(seedOfCode);
         try (IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().require(sandbox.box());
             try {

@@ -80,7 +80,7 @@ public final class BatchPipeline implements AutoCloseable {
         List<Job> toGrade = new ArrayList<>();
         for (Job job : jobs(reports.kind(), submissions)) {
             store.find(job)
-                    .or(() -> store.findWider(job))
+                    .or(() -> store.findWider(job)) // a grade from before a task or check was dropped
                     .ifPresentOrElse(cached -> write(job, cached), () -> toGrade.add(job));
         }
         store.tellIfOutdated(toGrade);
@@ -95,7 +95,7 @@ public final class BatchPipeline implements AutoCloseable {
 
     /** Makes one job of each group of identical submissions, and reports unreadable submissions at once. */
     private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
-        String suite = Fingerprint.ofSuite(kind.lab().id(), true);
+        String suite = Fingerprint.ofSuite(kind.lab().id(), true); // with the course's hidden checks
         Map<GradeKey, Job> jobs = new LinkedHashMap<>();
         for (Submission submission : submissions) {
             try {

@@ -45,6 +45,7 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
                 }
             }
             // An instructor who has checked out a single commit has decided against late work.
+            // "Typed days" are late days that the instructor has entered in --adjust.
             if (!git.isDetached()) {
                 Optional<Commit> late = branches.newestOtherThan(
                                 hash,
@@ -110,25 +111,25 @@ record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, Co
     }
 
     /**
-     * @param without the commit that would be graded if the late commit were the instructor's
+     * @param fallback the commit that would be graded if the late commit were the instructor's
      * @param wasPulledOver whether pulling the handout's update replaced that work, which must not lower the mark
      */
-    void addLateBeforeUpdate(Commit late, Commit without, boolean wasPulledOver) throws IOException {
+    void addLateBeforeUpdate(Commit late, Commit fallback, boolean wasPulledOver) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
                 + " Fewer than five clones have it, so the code counts as the learner's";
-        addDoubtfulOrigin(text, without, wasPulledOver);
+        addDoubtfulOrigin(text, fallback, wasPulledOver);
     }
 
-    /** @param without the commit that would be graded if the shared commit were the instructor's */
-    void addSharedCode(Commit origin, Commit without) throws IOException {
+    /** @param fallback the commit that would be graded if the shared commit were the instructor's */
+    void addSharedCode(Commit origin, Commit fallback) throws IOException {
         String text = "the graded code is from " + due.text(origin) + ", which another clone has too."
                 + " The kit cannot tell who wrote it, so the code counts as the learner's";
-        addDoubtfulOrigin(text, without, true);
+        addDoubtfulOrigin(text, fallback, true);
     }
 
-    private void addDoubtfulOrigin(String text, Commit without, boolean countsIfBetter) throws IOException {
-        String remedy = "if the learner's work ends with " + due.text(history.originOf(without)) + ", " + SET_MARK;
-        OtherVersion version = versionOf(without, new Notice(Notice.Kind.VERSION, text, remedy), countsIfBetter);
+    private void addDoubtfulOrigin(String text, Commit fallback, boolean countsIfBetter) throws IOException {
+        String remedy = "if the learner's work ends with " + due.text(history.originOf(fallback)) + ", " + SET_MARK;
+        OtherVersion version = versionOf(fallback, new Notice(Notice.Kind.VERSION, text, remedy), countsIfBetter);
         repository.handIns().addOtherVersion(repository.submission().name(), version);
     }
 

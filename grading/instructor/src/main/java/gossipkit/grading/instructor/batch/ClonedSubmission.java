@@ -23,6 +23,7 @@ record ClonedSubmission(
                 throw new UnusableException("is a shallow clone, without its history: run git fetch --unshallow in it");
             }
             CommitChoice choice = new CommitChoice(this, git, atDeadline);
+            // If the instructor has entered ("typed") late days for an author, the latest work counts.
             return atDeadline && !handIns.hasTypedDays(submission.name()) ? choice.atDueTime() : choice.latest();
         } catch (UnusableException e) {
             if (atDeadline || CloneFolder.isBare(submission)) {

@@ -30,14 +30,14 @@ final class CodeOriginCheck {
         deadline = new DueTime(repository.course(), repository.course().due().map(Deadline::lastMinute));
     }
 
-    /** Adds the notices for suspicious code. Each names the commit that would be graded without that code. */
+    /** Adds notices for suspicious code. Each names a <i>fallback</i>: the commit to grade without that code. */
     void check(Commit handIn, Instant end, GitHistory.Condition hasGradedCode) throws IOException {
         if (followsSharedSources(handIn) && hasSharedCode(handIn) && hasGradedCode.test(handIn)) {
             addSharedCodeNotices(history.originOf(handIn), end);
         } else if (isLateBeforeUpdate(handIn)) {
             Commit late = history.originOf(handIn);
-            Commit without = commits.lastBefore(end, this::isLateBeforeUpdate).get(0);
-            notices.addLateBeforeUpdate(late, without, !handout.hasPulledCode(without));
+            Commit fallback = commits.lastBefore(end, this::isLateBeforeUpdate).get(0);
+            notices.addLateBeforeUpdate(late, fallback, !handout.hasPulledCode(fallback));
             // A published solution may also have replaced the learner's own late work.
             for (Commit parent : git.parentsOf(late)) {
                 if (isLateBeforeUpdate(parent)) {

@@ -44,7 +44,7 @@ record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<Ob
         return kind == Kind.BY_KIT;
     }
 
-    /** Any root commit counts: in a repository made from a template, the kit is not the starter's committer. */
+    /** A non-merge commit by the kit, or any root commit: in a copy of a template, the kit is not its committer. */
     boolean isStarter() {
         return parents.isEmpty() || isByKit() && parents.size() == 1;
     }

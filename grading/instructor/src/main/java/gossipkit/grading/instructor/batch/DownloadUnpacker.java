@@ -44,7 +44,7 @@ public final class DownloadUnpacker implements AutoCloseable {
     private static final int HASH_CHARS = 8;
 
     private final List<TemporaryFolder> folders = new ArrayList<>();
-    private final Map<Path, String> damaged = new LinkedHashMap<>();
+    private final Map<Path, String> damageByFile = new LinkedHashMap<>();
 
     public static boolean isZip(Path path) {
         return Files.isRegularFile(path)
@@ -81,12 +81,12 @@ public final class DownloadUnpacker implements AutoCloseable {
                 + Harmless.line(String.valueOf(why), Harmless.CHARS_MAX) + ")";
     }
 
-    /** Why a file that may hold sources of that submission is missing or incomplete. */
+    /** Why a file that may hold sources of the submission could not be unpacked; empty if all could. */
     Optional<String> damageIn(Submission submission) {
-        return damaged.keySet().stream()
+        return damageByFile.keySet().stream()
                 .filter(file -> submission.uploads().values().stream().anyMatch(file::startsWith))
                 .findFirst()
-                .map(damaged::get);
+                .map(damageByFile::get);
     }
 
     /** If the entries' names are not UTF-8, reads them in the zip format's original code page. */
@@ -98,7 +98,7 @@ public final class DownloadUnpacker implements AutoCloseable {
         }
     }
 
-    /** A failure affects only the entry's submission, unless the submission's top entry cannot be created. */
+    /** Throws only if a top-level file or folder cannot be created. Other lost sources go to {@link #damageIn}. */
     private void extract(ZipFile zip, ZipEntry entry, Path folder) throws IOException {
         String name = entry.getName().replace('\\', '/');
         Path file = folder;
@@ -120,7 +120,7 @@ public final class DownloadUnpacker implements AutoCloseable {
                 throw e;
             }
             if (FileKinds.mayHoldSource(name)) {
-                damaged.put(file, failureText(name, e) + ": download it again, or unpack the download yourself");
+                damageByFile.put(file, failureText(name, e) + ": download it again, or unpack the download yourself");
             }
         }
     }

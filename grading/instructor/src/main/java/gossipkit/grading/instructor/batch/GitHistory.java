@@ -111,7 +111,7 @@ final class GitHistory implements AutoCloseable {
         return new GitRefs(git).isDetached();
     }
 
-    /** The commits of {@link GitRefs#places}, without tags and what git has pruned. */
+    /** Each current or former branch tip and fetched commit, with where it is. Omits tags and pruned commits. */
     Map<Commit, String> places() throws IOException {
         Map<Commit, String> places = new LinkedHashMap<>();
         try {
@@ -165,7 +165,7 @@ final class GitHistory implements AutoCloseable {
         return seen;
     }
 
-    /** Reads a commit after its ancestors, whose dates it needs. Recursion could overflow the stack. */
+    /** Reads a commit, and dates it no earlier than its parents. Uses a loop: recursion could overflow the stack. */
     private Commit commit(ObjectId id) throws IOException {
         Map<ObjectId, Commit> undated = new HashMap<>();
         Deque<ObjectId> pending = new ArrayDeque<>(List.of(id));

@@ -24,10 +24,10 @@ final class GitRefs {
     private static final int IDS_MAX = 20_000;
     private static final int FILE_BYTES_MAX = 5_000_000;
     private static final int BYTES_MAX = 50_000_000;
-    private static final Pattern BRANCH = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
-    private static final Pattern PACKED = Pattern.compile("(?m)^(\\p{XDigit}{40}) refs/(?:heads|remotes)/(.+)");
+    private static final Pattern SYMBOLIC_REF = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
+    private static final Pattern PACKED_BRANCH = Pattern.compile("(?m)^(\\p{XDigit}{40}) refs/(?:heads|remotes)/(.+)");
 
-    /** A line of a reflog begins with two ids. The rest may be a URL with a token in it, and is never shown. */
+    /** A line of a reflog begins with two ids. The rest may be a URL with an access token, and is never shown. */
     private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
 
     private static final Pattern BRANCH_NAME = Pattern.compile("refs/(?:heads|remotes)/(.+)");
@@ -54,12 +54,12 @@ final class GitRefs {
     }
 
     boolean isDetached() throws IOException {
-        return !BRANCH.matcher(valueOf("HEAD")).matches();
+        return !SYMBOLIC_REF.matcher(valueOf("HEAD")).matches();
     }
 
     ObjectId head() throws IOException {
         String head = valueOf("HEAD");
-        Matcher branch = BRANCH.matcher(head);
+        Matcher branch = SYMBOLIC_REF.matcher(head);
         if (!branch.matches()) {
             return ObjectId.fromString(head);
         }
@@ -74,7 +74,7 @@ final class GitRefs {
     /** Maps the ids of branch tips, fetched commits and former tips to a phrase that says where each is. */
     Map<String, String> places() throws IOException {
         Map<String, String> branches = new TreeMap<>();
-        PACKED.matcher(text(git.resolve("packed-refs")))
+        PACKED_BRANCH.matcher(text(git.resolve("packed-refs")))
                 .results()
                 .forEach(line -> branches.put(line.group(2), line.group(1)));
         for (Path folder : List.of(git.resolve("refs/heads"), git.resolve("refs/remotes"))) {

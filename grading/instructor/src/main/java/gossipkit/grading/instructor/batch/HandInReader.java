@@ -29,7 +29,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
     /**
      * Tells the gradebook when each submission was handed in, and returns what is to be graded.
      *
-     * @param gradebook must already have the deadline extensions
+     * @param gradebook must already have the learners' deadline extensions
      * @throws UsageError if a deadline with a time zone is needed and missing
      */
     public Submissions read(Submissions found, Gradebook gradebook) {
@@ -57,7 +57,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
             GradedCodeHasher code = new GradedCodeHasher(order.lab(), gradesCode, gradesTests);
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
-                    .orElseGet(() -> read(one, found.download(), code, handIns, shared));
+                    .orElseGet(() -> chooseVersion(one, found.download(), code, handIns, shared));
             chosen.defect()
                     .ifPresentOrElse(
                             any -> handIns.addUnusable(one.name()),
@@ -67,8 +67,8 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
         return new Submissions(graded, found.download());
     }
 
-    /** Dates one submission: a clone by its commits, an upload by its first attempt with the same code. */
-    private Submission read(
+    /** Dates a clone by its commits, an upload by its first attempt with the same code. Returns what to grade. */
+    private Submission chooseVersion(
             Submission one,
             SubmissionDownload download,
             GradedCodeHasher code,
@@ -90,11 +90,11 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
         } else if (attempts.size() > 1 && order.lab().terms().late().isPresent()) {
             String hash = code.hashOf(one);
             for (LocalDateTime time : attempts.headMap(attempts.lastKey()).keySet()) {
-                String earlier = code.hashOf(one.withUploads(attempts.get(time)));
-                if (earlier.equals(GradedCodeHasher.NONE)) {
+                String attemptHash = code.hashOf(one.withUploads(attempts.get(time)));
+                if (attemptHash.equals(GradedCodeHasher.NONE)) {
                     continue;
                 }
-                if (earlier.equals(hash)) {
+                if (attemptHash.equals(hash)) {
                     handIns.backdate(one.name(), time);
                     break;
                 }

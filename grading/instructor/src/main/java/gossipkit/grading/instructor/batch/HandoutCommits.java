@@ -28,21 +28,21 @@ final class HandoutCommits {
         hasOnlyStarters = handoutCommits.stream().allMatch(Commit::isStarter);
     }
 
-    /** Whether the commit's code comes from the handout. A learner who wrote the same code first keeps it. */
+    /** Whether the commit's code is in the handout's history, and does not count as the learner's own. */
     boolean suppliedCodeOf(Commit commit) throws IOException {
         return hasPulledCode(commit) && !isOwnCodeBeforeUpdate(commit);
     }
 
-    /** Whether the commit's code precedes a handout update, but still counts as the learner's. */
+    /** Whether the code is in the handout's history, but a person introduced it in a commit that few clones have. */
     boolean isOwnCodeBeforeUpdate(Commit commit) throws IOException {
         if (hasOnlyStarters || !hasPulledCode(commit)) {
             return false;
         }
         Commit origin = history.originOf(commit);
-        return origin.isEdit() && shared.countClonesWith(origin) < CLONES_MIN;
+        return origin.isEdit() && shared.countCheckoutsWith(origin) < CLONES_MIN;
     }
 
-    /** Whether the commit's code is in the history of the last update. */
+    /** Whether the commit's code is in the handout's history: the kit's commits and all their ancestors. */
     boolean hasPulledCode(Commit commit) throws IOException {
         if (pulledCode.isEmpty()) {
             for (Commit one : lastPulled) {

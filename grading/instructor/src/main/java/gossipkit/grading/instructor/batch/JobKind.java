@@ -21,7 +21,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
     /** Bounds {@link #widerHashes}, which tries subsets of the dropped tasks. */
     private static final int DROPPED_MAX = 10;
 
-    /** The kind that runs the lab's checks on the learner's code. */
+    /** The kind that runs the lab's checks on the learner's code ("classes"). */
     public static JobKind classes(Lab lab) {
         return new JobKind(lab, Optional.empty());
     }
@@ -30,7 +30,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return mutants.isPresent() ? submission.readTests(lab) : submission.read(lab);
     }
 
-    /** For {@link GradeKey#sources}. Unlike the suite's hash, it covers mutants, dropped tasks and the Java release. */
+    /** For {@link GradeKey#sources}: hashes the files, the Java release, and the mutants or the dropped tasks. */
     public String hash(SubjectSources sources) {
         String files = GradeKey.hash(sources);
         return mutants.map(hash -> new Sha256()
@@ -45,15 +45,15 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return List.copyOf(lab.terms().dropped());
     }
 
-    /** The hashes of the same files in batches that dropped only some of the dropped tasks, or none. */
-    Stream<String> widerHashes(String files) {
+    /** The hashes of the same code in batches that dropped fewer tasks, and so ran more checks. None for tests. */
+    Stream<String> widerHashes(String filesHash) {
         List<String> dropped = dropped();
         return IntStream.range(0, mutants.isPresent() ? 0 : (1 << Math.min(dropped.size(), DROPPED_MAX)) - 1)
                 .mapToObj(subset -> IntStream.range(0, Math.min(dropped.size(), DROPPED_MAX))
                         .filter(index -> (subset >> index & 1) == 1)
                         .mapToObj(dropped::get)
                         .toList())
-                .map(droppedSubset -> hash(files, droppedSubset));
+                .map(droppedSubset -> hash(filesHash, droppedSubset));
     }
 
     private String hash(String files, List<String> dropped) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 /** The result of grading one job of a batch. Implementations are records, to be sent and cached as JSON. */
 public sealed interface JobResult permits TimedReport, TestsGrade {
 
-    /** Why the grader itself failed, if it did. */
     Optional<String> graderFault();
 
     /** This result without anything that could reveal a hidden seed. */

@@ -30,7 +30,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     private final WorkerPool pool;
 
     /**
-     * @param command the command line of a worker that uses that folder for its temporary files
+     * @param command gives a worker's command line, given the folder for its temporary files
      * @param limit the wall-clock time for one submission, after which its worker counts as stuck
      * @param interrupted told if this process ends early, once all workers are gone
      */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds out which checks each mutant fails, so that the cohort report can match submissions to mutants. It starts from
- * the {@link FailureRecord}, and grades the mutants that are missing there.
+ * the committed {@link FailureRecord}, and runs what is missing there: whole mutants, and checks that a course adds.
  *
  * <p>With a seed other than the record's, a mutant often fails slightly different checks. So if a submission matches no
  * mutant, the nearest mutants rerun the differing checks with the batch's seed.
@@ -37,22 +37,20 @@ public final class MutantFailureSearch {
 
     private final List<KnownMutant> mutants;
     private final CheckCatalogue catalogue;
-    private final FailureRecord record;
+    private final FailureRecord committedRecord;
     private final Seed seed;
-    private final FailureRecord cached;
+    private final FailureRecord batchRecord;
     private final Map<KnownMutant, List<String>> failedChecks = new HashMap<>();
 
     /**
      * @param mutants the lab's mutants, without those of the bonus
-     * @param committed the file of the lab's record
-     * @param folder where results are cached for later calls
      */
-    public MutantFailureSearch(List<KnownMutant> mutants, MutantRun run, Path committed, Seed seed, Path folder) {
+    public MutantFailureSearch(List<KnownMutant> mutants, MutantRun run, Path recordFile, Seed seed, Path cache) {
         this.mutants = mutants;
         this.catalogue = run.catalogue();
-        this.record = FailureRecord.committed(committed, run);
+        this.committedRecord = FailureRecord.committed(recordFile, run);
         this.seed = seed;
-        this.cached = FailureRecord.kept(folder.resolve("mutants-" + seed + ".txt"), run, seed.value());
+        this.batchRecord = FailureRecord.kept(cache.resolve("mutants-" + seed + ".txt"), run, seed.value());
     }
 
     /**
@@ -66,31 +64,31 @@ public final class MutantFailureSearch {
      */
     public Map<KnownMutant, List<String>> find(
             List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> beforeGrading) {
-        List<KnownMutant> missing = record.missing(mutants);
-        announceGrading(missing, beforeGrading);
+        List<KnownMutant> mutantsToGrade = committedRecord.missing(mutants);
+        announceGrading(mutantsToGrade, beforeGrading);
         List<KnownMutant> recorded =
-                mutants.stream().filter(mutant -> !missing.contains(mutant)).toList();
-        List<CheckInfo> unrecorded = allChecks().stream()
+                mutants.stream().filter(mutant -> !mutantsToGrade.contains(mutant)).toList();
+        List<CheckInfo> courseChecks = allChecks().stream()
                 .filter(check -> !FailureRecord.covers(check))
                 .toList();
-        recorded.forEach(mutant -> failedChecks.put(mutant, record.failed(mutant)));
+        recorded.forEach(mutant -> failedChecks.put(mutant, committedRecord.failed(mutant)));
         List<KnownMutant> toComplete = List.of();
-        if (!unrecorded.isEmpty()) {
+        if (!courseChecks.isEmpty()) {
             failedChecks
                     .values()
                     .removeIf(ids ->
-                            failures.stream().noneMatch(submission -> canBeNear(submission, ids, unrecorded, terms)));
+                            failures.stream().noneMatch(submission -> canBeNear(submission, ids, courseChecks, terms)));
             toComplete = recorded.stream().filter(failedChecks::containsKey).toList();
         }
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
-        int total = toComplete.size() + missing.size() + toCompare.size();
+        int total = toComplete.size() + mutantsToGrade.size() + toCompare.size();
         int done = 0;
         for (KnownMutant mutant : toComplete) {
-            runAgain(mutant, unrecorded);
+            runAgain(mutant, courseChecks);
             progress.ended(++done, total);
         }
-        for (KnownMutant mutant : missing) {
-            failedChecks.put(mutant, cached.failed(mutant));
+        for (KnownMutant mutant : mutantsToGrade) {
+            failedChecks.put(mutant, batchRecord.failed(mutant));
             progress.ended(++done, total);
         }
         failedChecks.replaceAll((mutant, ids) ->
@@ -106,19 +104,19 @@ public final class MutantFailureSearch {
         return failedChecks;
     }
 
-    /** Whether the mutant could resemble the submission, if both fail the same checks of those not in the record. */
+    /** Whether the mutant could resemble the submission, if both fail the same checks among those a course adds. */
     private boolean canBeNear(
-            List<String> submission, List<String> ofMutant, List<CheckInfo> unrecorded, CourseTerms terms) {
+            List<String> submission, List<String> ofMutant, List<CheckInfo> courseChecks, CourseTerms terms) {
         List<String> atBest = Stream.concat(
                         ofMutant.stream().filter(id -> !terms.dropsCheck(id)),
-                        unrecorded.stream().map(CheckInfo::id).filter(submission::contains))
+                        courseChecks.stream().map(CheckInfo::id).filter(submission::contains))
                 .toList();
         int percentMin = seed.value() == FailureRecord.SEED ? Likeness.NEAR_PERCENT_MIN : CANDIDATE_PERCENT_MIN;
         return !atBest.isEmpty() && Likeness.percent(submission, atBest) >= percentMin;
     }
 
-    private void announceGrading(List<KnownMutant> missing, Consumer<String> notices) {
-        int count = cached.missing(missing).size();
+    private void announceGrading(List<KnownMutant> mutantsToGrade, Consumer<String> notices) {
+        int count = batchRecord.missing(mutantsToGrade).size();
         if (count > 0) {
             notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with"
                     + (ActiveCourse.folder().isPresent()
@@ -164,7 +162,7 @@ public final class MutantFailureSearch {
 
     private void runAgain(KnownMutant mutant, List<CheckInfo> checks) {
         List<String> before = failedChecks.get(mutant);
-        List<String> now = cached.failed(mutant, checks);
+        List<String> now = batchRecord.failed(mutant, checks);
         failedChecks.put(
                 mutant,
                 allChecks().stream()

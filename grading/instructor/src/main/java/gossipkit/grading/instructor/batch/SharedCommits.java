@@ -21,10 +21,10 @@ final class SharedCommits {
 
     SharedCommits(List<Submission> submissions) {
         submissions.stream().filter(CloneFolder::isClone).forEach(clone -> {
-            Set<Commit> checkedOut = commitsOf(clone, git -> Set.of(git.head()));
+            Set<Commit> checkedOut = historyOf(clone, git -> Set.of(git.head()));
             checkedOut.forEach(commit -> checkoutsByCommit.merge(commit.id().name(), 1, Integer::sum));
             recordClone(clone, checkedOut);
-            recordClone(clone, commitsOf(clone, git -> git.places().keySet()));
+            recordClone(clone, historyOf(clone, git -> git.places().keySet()));
         });
     }
 
@@ -37,7 +37,7 @@ final class SharedCommits {
     }
 
     /** Counts the clones that have the commit in the history of what is checked out. */
-    int countClonesWith(Commit commit) {
+    int countCheckoutsWith(Commit commit) {
         return checkoutsByCommit.getOrDefault(commit.id().name(), 0);
     }
 
@@ -46,7 +46,7 @@ final class SharedCommits {
         return cloneNamesByCommit.getOrDefault(commit.id().name(), Set.of());
     }
 
-    private static Set<Commit> commitsOf(Submission clone, IOFunction<GitHistory, Set<Commit>> tips) {
+    private static Set<Commit> historyOf(Submission clone, IOFunction<GitHistory, Set<Commit>> tips) {
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(clone))) {
             return git.ancestorsOf(tips.apply(git));
         } catch (IOException | RuntimeException reportedWhenThatCloneIsRead) {

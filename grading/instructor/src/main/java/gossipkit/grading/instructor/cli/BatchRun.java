@@ -48,7 +48,7 @@ final class BatchRun {
         this.opened = opened;
     }
 
-    /** @throws UsageError if a batch of the other kind has written there: its marks would be overwritten */
+    /** Refuses a folder with marks of code for a batch of tests, or the reverse: they would be overwritten. */
     static void requireOwnFolder(Path out, boolean tests) {
         boolean holdsTests = Files.exists(out.resolve(TestsClassReport.FOUND));
         if (Files.exists(out.resolve("grades.csv")) && holdsTests != tests) {
@@ -57,10 +57,10 @@ final class BatchRun {
         }
     }
 
-    /** @throws UsageError if an option is for the other kind of batch */
+    /** Refuses options that do not apply. {@code tests}: grades only tests; {@code testsPart}: tests and code. */
     static void requireOwnOptions(CommandLine command, boolean tests, boolean testsPart, IsolationOption isolation) {
-        List<String> forTests = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
-        for (String option : tests ? CODE_ONLY_OPTIONS : forTests) {
+        List<String> testsOnlyOptions = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
+        for (String option : tests ? CODE_ONLY_OPTIONS : testsOnlyOptions) {
             if (command.getParseResult().hasMatchedOption(option)) {
                 throw new UsageError(option
                         + (tests ? " does not work with --tests or a tests-only lab" : " works only with --tests")
@@ -106,7 +106,7 @@ final class BatchRun {
         return othersGraded && result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
     }
 
-    /** Grades the other commits that notices name. Returns false if the grader itself failed on any. */
+    /** Grades the commits that notices name as alternatives to the marked one. False if the grader itself failed. */
     private boolean gradeOtherVersions(BatchPipeline.ScoredReports reports, Graders graders) {
         List<Submission> others = gradebook.handIns().otherCode();
         if (others.isEmpty()) {

@@ -112,7 +112,7 @@ final class GradebookOptions {
             try (lock) {
                 exported.write(out);
                 terms.save();
-                terms.lastRun().keep(out);
+                terms.lastRun().saveRecoveredMarks(out);
             }
         }
 

@@ -36,7 +36,6 @@ final class KeptOptions {
     /** The columns of --adjust that do not count, because they were notes in release 1.2.0. */
     static final String NOTES = "notes";
 
-    /** The options that a results folder can keep. */
     static final List<String> NAMES = List.of(
             "adjust",
             "anonymous",
@@ -58,7 +57,7 @@ final class KeptOptions {
 
     private static final String LAB_FILE = "lab.txt";
     private static final String MATCHED_NAMES = "fitted-names";
-    private static final List<String> TABLES_WITH_NAMES = List.of("adjust", "late", "groups");
+    private static final List<String> TABLES_NAMING_LEARNERS = List.of("adjust", "late", "groups");
     private static final List<String> ADJUSTMENT_TABLES = List.of("adjust", "late");
     private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
@@ -80,13 +79,13 @@ final class KeptOptions {
         this.out = out;
         this.notices = notices;
         Path top = out.resolve("terms");
-        String first = Files.exists(top.resolve(LAB_FILE))
+        String firstLab = Files.exists(top.resolve(LAB_FILE))
                 ? TextFile.read(top.resolve(LAB_FILE)).strip()
                 : lab.id();
-        this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
+        this.folder = firstLab.equals(lab.id()) ? top : top.resolve(lab.id());
         filesToWrite.put(LAB_FILE, line(lab.id()));
         if (!folder.equals(top)) {
-            warn(out + " was first used for the lab " + first + ". Its options do not apply to " + lab
+            warn(out + " was first used for the lab " + firstLab + ". Its options do not apply to " + lab
                     + ", and its reports and marks are replaced. Give each lab its own folder with --out");
         }
         this.lastRun = new LastRun(lab, this);
@@ -142,19 +141,19 @@ final class KeptOptions {
     }
 
     /** The table that the option names, or else the kept one. An unreadable table is a {@link UsageError}. */
-    Optional<Table> table(String option, Optional<Path> named, TableLayout layout) {
+    Optional<Table> table(String option, Optional<Path> given, TableLayout layout) {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
         Optional<Path> kept =
                 names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
-        if (TABLES_WITH_NAMES.contains(option) && (kept.isPresent() || named.isPresent())) {
+        if (TABLES_NAMING_LEARNERS.contains(option) && (kept.isPresent() || given.isPresent())) {
             lastRun.names().forEach(unknownNames::addFitted);
             kept.filter(any -> text(MATCHED_NAMES).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
         }
-        if (named.isEmpty()) {
+        if (given.isEmpty()) {
             kept.ifPresent(file -> announceReuse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
         }
-        Path file = named.get();
+        Path file = given.get();
         Table table = Table.read(file, layout, notices);
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfDroppedRows(kept.get(), table, layout);
@@ -202,26 +201,25 @@ final class KeptOptions {
     }
 
     /** The option's value, or else the kept one. A malformed kept number is a {@link UsageError}. */
-    <T> Optional<T> value(String option, Optional<T> named, Function<String, T> parser) {
-        Optional<String> kept = keepOrRecall(option, named);
+    <T> Optional<T> value(String option, Optional<T> given, Function<String, T> parser) {
+        Optional<String> kept = keepOrRecall(option, given);
         kept.ifPresent(text -> announceReuse(option, text));
         try {
-            return named.or(() -> kept.map(parser));
+            return given.or(() -> kept.map(parser));
         } catch (NumberFormatException e) {
             throw new UsageError(fileOf(option) + " has no number: delete it, or give --" + option, e);
         }
     }
 
-    /** Whether the option is given, or kept. */
-    boolean flag(String option, boolean named) {
-        return value(option, Optional.of(true).filter(any -> named), Boolean::valueOf)
+    boolean flag(String option, boolean given) {
+        return value(option, Optional.of(true).filter(any -> given), Boolean::valueOf)
                 .orElse(false);
     }
 
-    /** Keeps the option's value if it is given. Otherwise returns the value kept from an earlier run. */
-    Optional<String> keepOrRecall(String option, Optional<?> named) {
-        named.ifPresent(value -> put(option, value));
-        return named.isPresent() ? Optional.empty() : text(option);
+    /** Keeps a given value, and returns empty. If none is given, returns the value kept from an earlier run. */
+    Optional<String> keepOrRecall(String option, Optional<?> given) {
+        given.ifPresent(value -> put(option, value));
+        return given.isPresent() ? Optional.empty() : text(option);
     }
 
     /** The value that the folder had before this run. */
@@ -242,15 +240,15 @@ final class KeptOptions {
     /** The seed of this run. Of a hidden seed, only the fingerprint is kept. */
     Seed seed(Options.AnySeed option) {
         Seed seed = option.seed();
-        Optional<Seed> named = Optional.of(seed).filter(any -> option.isGiven());
-        if (keepOrRecall("seed", named)
+        Optional<Seed> given = Optional.of(seed).filter(any -> option.isGiven());
+        if (keepOrRecall("seed", given)
                 .filter(kept -> kept.startsWith("hidden"))
                 .isPresent()) {
             warn("an earlier run had --hidden-seed and this one has not, so the marks may differ."
                     + " Give it again, or add --forget hidden-seed");
             return seed;
         }
-        return value("seed", named, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
+        return value("seed", given, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
     }
 
     Path fileOf(String option) {

@@ -69,8 +69,8 @@ final class LastRun {
                 .flatMap(mark -> Stream.of(mark.name(), mark.key()));
     }
 
-    /** Saves migrated marks before this run replaces the tables that they come from. */
-    void keep(OutputFolder out) {
+    /** Saves marks that were recovered from an earlier release's tables, before this run replaces the tables. */
+    void saveRecoveredMarks(OutputFolder out) {
         marks.filter(MarkRecord::migrated).ifPresent(last -> last.write(out));
     }
 

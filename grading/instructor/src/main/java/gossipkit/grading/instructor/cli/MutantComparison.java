@@ -27,8 +27,8 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         try {
             mutants = KnownMutants.ofBase(
                     KnownMutants.of(order.lab(), equipment.mutants().get()));
-        } catch (UsageError none) {
-            return KnownMistakes.absent(none.getMessage());
+        } catch (UsageError noMutants) {
+            return KnownMistakes.absent(noMutants.getMessage());
         }
         // Uses the lab with all tasks, so that recorded and cached results stay valid when a task is dropped.
         Grader grader = equipment.outcomes(Labs.whole(order.lab().id()));
@@ -36,8 +36,8 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         Map<String, String> reportNameById = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
         List<String> ids = run.catalogue().base().stream().map(CheckInfo::id).toList();
         List<List<String>> failedIds = failures.stream()
-                .map(named -> ids.stream()
-                        .filter(id -> named.contains(reportNameById.getOrDefault(id, id)))
+                .map(reportNames -> ids.stream()
+                        .filter(id -> reportNames.contains(reportNameById.getOrDefault(id, id)))
                         .toList())
                 .toList();
         Map<KnownMutant, List<String>> failed = new MutantFailureSearch(

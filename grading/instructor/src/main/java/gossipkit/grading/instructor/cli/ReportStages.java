@@ -27,7 +27,7 @@ import java.util.Optional;
 record ReportStages(
         Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
 
-    /** Returns the complete reports. The caller shows and writes them. */
+    /** Returns the complete reports, for the caller to show and write. PIT skips a lab whose reference fails. */
     List<InstructorReport> run(List<LabAnalysis> labs) {
         Map<Lab, List<String>> earlyLines = new LinkedHashMap<>();
         for (LabAnalysis lab : labs) {
@@ -39,9 +39,9 @@ record ReportStages(
                 .filter(LabAnalysis::hasScore)
                 .map(LabAnalysis::lab)
                 .toList();
-        List<CheckCatalogue> passing =
+        List<CheckCatalogue> withPassingReference =
                 mutated.stream().filter(checks -> scored.contains(checks.lab())).toList();
-        return new ReportStages(terminal, folder, page, pit, passing).runAfterScores(labs, earlyLines);
+        return new ReportStages(terminal, folder, page, pit, withPassingReference).runAfterScores(labs, earlyLines);
     }
 
     private List<InstructorReport> runAfterScores(List<LabAnalysis> labs, Map<Lab, List<String>> earlyLines) {

@@ -85,6 +85,7 @@ final class SuggestOptions {
             // The grades go to the user's cache, since they show hidden checks and a report's folder is often shared.
             Path grades = UserCache.writable(UserCache.folder().resolve("suggest"))
                     .resolve(new Sha256().add(out.toAbsolutePath().toString()).hex());
+            // 0, false, false: no hints, hidden checks are not shown, and names are not made anonymous.
             BatchOrder order =
                     new BatchOrder(lab.get(), submissions, grades, Seed.of(seed), "process", 0, false, false);
             FullMarksCollector fullMarks = new FullMarksCollector(lab.get());

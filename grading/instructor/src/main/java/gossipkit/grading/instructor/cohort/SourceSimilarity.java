@@ -11,7 +11,6 @@ import java.util.Set;
  * ignores code that much of the cohort has, such as a helper from a lecture.
  *
  * @param compared the submissions with enough code of their own, each with the prints of only that code
- * @param tooShort how many submissions have too little code to compare
  */
 public record SourceSimilarity(List<AlikeSources> groups, List<Entry> compared, int tooShort) {
 
@@ -31,14 +30,14 @@ public record SourceSimilarity(List<AlikeSources> groups, List<Entry> compared, 
                 .map(entry -> entry.without(common))
                 .filter(entry -> hasEnoughLeft(entry, readable))
                 .toList();
-        List<AlikeSources.Known> origins = known.stream()
-                .map(origin ->
-                        new AlikeSources.Known(origin.name(), origin.prints().without(common)))
+        List<AlikeSources.Known> knownCode = known.stream()
+                .map(source ->
+                        new AlikeSources.Known(source.name(), source.prints().without(common)))
                 .toList();
-        return new SourceSimilarity(AlikeSources.of(compared, origins), compared, readable.size() - compared.size());
+        return new SourceSimilarity(AlikeSources.of(compared, knownCode), compared, readable.size() - compared.size());
     }
 
-    /** Little code is enough if another submission has the very same text, with its names and comments. */
+    /** Whether enough uncommon code is left. One print suffices if another submission has the very same text. */
     private static boolean hasEnoughLeft(Entry entry, List<Entry> cohort) {
         Entry.Sources own = entry.sources().orElseThrow();
         long sameText = cohort.stream()

@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 public final class EarlierCard {
 
-    private static final String PASS = "/deploy/validation/expected_pass";
-    private static final String FAIL = "/deploy/validation/expected_fail";
+    private static final String EXPECTED_PASS = "/deploy/validation/expected_pass";
+    private static final String EXPECTED_FAIL = "/deploy/validation/expected_fail";
     private static final String SUBJECT = "subject";
     private static final String ITEM = "item";
     private static final String MOVED = "moved-mutants.tsv";
@@ -26,7 +26,7 @@ public final class EarlierCard {
 
     private EarlierCard(JsonNode card) {
         this.card = card.deepCopy();
-        for (JsonNode expected : this.card.at(PASS)) {
+        for (JsonNode expected : this.card.at(EXPECTED_PASS)) {
             if (expected instanceof ObjectNode one && one.path(SUBJECT).isTextual()) {
                 String subject = one.get(SUBJECT).asText();
                 one.put(SUBJECT, subject.replaceFirst("^(mutants/variants/)([^/]+)$", "$1" + Labs.FLAGSHIP + "/$2"));
@@ -40,7 +40,7 @@ public final class EarlierCard {
         return version.equals(KitVersion.text()) ? Optional.empty() : Optional.of(new EarlierCard(card));
     }
 
-    /** The card, with the paths that its subjects have in this kit. */
+    /** The card with this kit's paths: a variant that old cards list without a lab is the flagship lab's. */
     public JsonNode json() {
         return card;
     }
@@ -50,7 +50,7 @@ public final class EarlierCard {
         List<String> moved = Resource.text(EarlierCard.class, MOVED).lines().toList();
         List<String> notes = new ArrayList<>();
         for (KnownMutant mutant : all) {
-            if (find(FAIL, mutant.argument()).orElse(null) instanceof ObjectNode expected) {
+            if (find(EXPECTED_FAIL, mutant.argument()).orElse(null) instanceof ObjectNode expected) {
                 String item = expected.path(ITEM).asText();
                 if (!item.equals(mutant.declared()) && moved.contains(mutant.id() + "\t" + item)) {
                     expected.put(ITEM, mutant.declared());
@@ -65,7 +65,7 @@ public final class EarlierCard {
     public List<KnownMutant> mutants(List<KnownMutant> all) {
         List<KnownMutant> named = new ArrayList<>();
         for (KnownMutant mutant : all) {
-            find(FAIL, mutant.argument())
+            find(EXPECTED_FAIL, mutant.argument())
                     .map(expected -> expected.path(ITEM).asText())
                     .filter(item -> Labs.whole(mutant.lab().id()).item(item).isPresent())
                     .ifPresent(item -> named.add(withDeclaredTask(mutant, item)));
@@ -78,11 +78,11 @@ public final class EarlierCard {
                 old.lab(), old.id(), old.title(), old.rule(), old.origin(), item, old.belief(), old.wrong());
     }
 
-    /** Removes from this kit's own card the correct implementations that the earlier one does not name. */
+    /** Removes from {@code own}, this kit's card, the correct solutions that the earlier card does not name. */
     public void narrow(ObjectNode own) {
-        own.withArray(PASS)
+        own.withArray(EXPECTED_PASS)
                 .removeIf(
-                        expected -> find(PASS, expected.path(SUBJECT).asText()).isEmpty());
+                        expected -> find(EXPECTED_PASS, expected.path(SUBJECT).asText()).isEmpty());
     }
 
     private Optional<JsonNode> find(String list, String subject) {

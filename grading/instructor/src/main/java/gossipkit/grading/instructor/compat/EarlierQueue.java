@@ -32,7 +32,10 @@ public final class EarlierQueue {
     private static final String LEGACY_TABLE = "gossipkit_grades";
     private static final String IS_READABLE = "select 1 where has_table_privilege(to_regclass(?), 'select')";
 
-    /** Finds another version's grade of a submission. Hashes may differ, so any counts while this version has none. */
+    /**
+     * Finds a grade by another version of the checks ("suite") that this version has not redone. Versions may hash a
+     * submission differently, so while this version has no grades at all, any submission's grade counts.
+     */
     private static final String OUTDATED = """
             select 1 from %s earlier where suite_hash <> all (?) and report is not null and not exists (
               select from gossipkit_reports where suite_hash = any (?) and submission_hash = earlier.submission_hash)
@@ -149,11 +152,11 @@ public final class EarlierQueue {
         if (files.isEmpty() || !Labs.has(lab)) {
             return Optional.empty();
         }
-        JsonNode old = job.at("/key/seed");
-        long number = old.path("value").asLong();
-        Seed seed = old.path("hidden").asBoolean()
+        JsonNode oldSeed = job.at("/key/seed");
+        long number = oldSeed.path("value").asLong();
+        Seed seed = oldSeed.path("hidden").asBoolean()
                 ? NumberSeed.of(number)
-                : new Seed(number, Optional.ofNullable(old.path("fingerprint").textValue()));
+                : new Seed(number, Optional.ofNullable(oldSeed.path("fingerprint").textValue()));
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();

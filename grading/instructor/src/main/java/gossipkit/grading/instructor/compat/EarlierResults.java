@@ -61,7 +61,6 @@ public final class EarlierResults {
                 && report.path("kit").asText("1.2.0").matches("1\\.[012]\\..*");
     }
 
-    /** Whether the cohort report hides the names. */
     public boolean isAnonymous() {
         return cohort.path("anonymous").asBoolean();
     }

@@ -9,6 +9,7 @@ import java.util.List;
 /** Writes the report on one learner's tests in all formats. It ends with the lines that explain the final mark. */
 public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 
+    /** The explanation of the final mark, indented. */
     public String account() {
         return String.join("\n", finalMark).indent(2);
     }

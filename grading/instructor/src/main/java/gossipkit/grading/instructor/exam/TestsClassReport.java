@@ -32,10 +32,9 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
     /** The table of mutants. A batch that grades code writes no file of this name. */
     public static final String FOUND = "found.csv";
 
-    /** A submission gets a notice if at least this many of its tests or rows fail on the reference. */
+    /** A submission gets a notice if at least this many of its test cases fail on the reference. */
     private static final int MANY_FAILING = 3;
 
-    /** One submission, with the name of the folder that has its reports. */
     public record Row(String name, String folder, OwnTestsReport report) {
 
         /** The score, or an empty string if there is none: an empty cell is not a zero. */
@@ -48,7 +47,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
             return report.verdict() == Verdict.GRADED ? "" : OwnTestsText.result(report);
         }
 
-        /** How many of the submission's tests and rows fail on the reference. */
+        /** How many test cases fail on the reference. Each case of a parameterised test counts. */
         public long failing() {
             return report.results().ofLab().tests().stream()
                     .flatMap(test -> test.faults().stream())

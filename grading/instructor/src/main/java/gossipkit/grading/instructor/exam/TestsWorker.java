@@ -26,14 +26,14 @@ public final class TestsWorker {
     private static final String PLACEHOLDER = "this submission";
 
     private final KitFolder kit;
-    private final Supplier<IsolatedTests> sandbox;
+    private final Supplier<IsolatedTests> startSandbox;
     private final Map<String, OwnTestsGrader> graders = new HashMap<>();
     private IsolatedTests isolated;
 
-    /** @param sandbox called at the first job; the sandbox then lives as long as this process */
-    public TestsWorker(KitFolder kit, Supplier<IsolatedTests> sandbox) {
+    /** @param startSandbox called at the first job; the sandbox then lives as long as this process */
+    public TestsWorker(KitFolder kit, Supplier<IsolatedTests> startSandbox) {
         this.kit = kit;
-        this.sandbox = sandbox;
+        this.startSandbox = startSandbox;
     }
 
     /** The seed for learners' tests. Reports and tests can print it, so it must not reveal a hidden seed. */
@@ -51,7 +51,7 @@ public final class TestsWorker {
                 throw new GraderFault("a worker's kit has other mutants, variants or another reference of " + lab
                         + " than the batch: use the same kit and the same --course everywhere");
             }
-            isolated = isolated == null ? sandbox.get() : isolated;
+            isolated = isolated == null ? startSandbox.get() : isolated;
             SubjectSources tests = new SubjectSources(PLACEHOLDER, lab, request.files());
             return grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
         } catch (Ungradable why) {

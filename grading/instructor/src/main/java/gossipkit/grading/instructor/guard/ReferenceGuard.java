@@ -52,13 +52,13 @@ public final class ReferenceGuard {
     }
 
     /**
-     * The reference is trusted, so this also works on a machine that has no sandbox for submissions.
+     * Grades the reference if needed. It is trusted, so this also works on a machine that has no sandbox.
      *
      * @param insideGrader whether submissions will run without a process of their own
      * @throws UsageError if the reference fails; the message names the checks
      */
     public void require(boolean insideGrader) {
-        List<Loss> losses = losses(insideGrader);
+        List<Loss> losses = referenceLosses(insideGrader);
         if (!losses.isEmpty()) {
             throw new UsageError(failureMessage(losses, "nothing was written") + ". Then run the command again");
         }
@@ -67,7 +67,7 @@ public final class ReferenceGuard {
     /** Warns of what {@link #require} would refuse. It never stops a command. */
     public void warn() {
         try {
-            List<Loss> losses = losses(true);
+            List<Loss> losses = referenceLosses(/* insideGrader= */ true);
             if (!losses.isEmpty()) {
                 terminal.notice("warning: " + failureMessage(losses, "batch and package will refuse this lab"));
             }
@@ -77,17 +77,17 @@ public final class ReferenceGuard {
     }
 
     /** The checks that the reference fails; none if it need not or cannot be graded. */
-    private List<Loss> losses(boolean insideGrader) {
+    private List<Loss> referenceLosses(boolean insideGrader) {
         boolean hasChanged = ActiveCourse.sourceHash(lab.id(), true).isPresent() || differsFromRecord();
         Optional<SubjectSources> reference = hasChanged ? reference() : Optional.empty();
         if (reference.isEmpty()) {
             return List.of();
         }
         if (insideGrader) {
-            return losses(reference.get(), equipment.loader(), Isolation.NONE);
+            return gradeReference(reference.get(), equipment.loader(), Isolation.NONE);
         }
         try (IsolatedSubjects sandbox = equipment.isolated().get()) {
-            return losses(reference.get(), sandbox::loadUnguarded, sandbox.isolation());
+            return gradeReference(reference.get(), sandbox::loadUnguarded, sandbox.isolation());
         }
     }
 
@@ -109,7 +109,7 @@ public final class ReferenceGuard {
         }
     }
 
-    private List<Loss> losses(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
+    private List<Loss> gradeReference(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
         CheckCatalogue checks = equipment.checks().apply(lab);
         ReferenceCheck check = ReferenceCheck.of(reference, checks, isolation.box());
         UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
@@ -125,9 +125,7 @@ public final class ReferenceGuard {
         return losses;
     }
 
-    /**
-     * Empty if the reference cannot run here: assistants may lack it, and only the queue's workers may have its JDK.
-     */
+    /** Empty if the reference cannot run here: assistants may lack it, or only the queue's workers have its JDK. */
     private Optional<SubjectSources> reference() {
         Path folder = equipment.kit().solution(lab);
         if (!lab.java().isAvailable()) {

@@ -50,6 +50,7 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
         if (!text.contains(";")) {
             return List.of();
         }
+        // Drops HTML and Word tags, and apostrophes inside words, which would open a char literal.
         String page = StringUtils.replaceEach(
                 text.replaceAll("</?(?:span|code|pre|br|p|div|w:\\w+)\\b[^<>\n]*>|(?<=\\w)'(?=\\w)", ""),
                 new String[] {"&lt;", "&gt;", "&amp;", "&quot;", "&#39;", "&nbsp;"},
@@ -84,16 +85,16 @@ record CodePassage(List<String> tokens, Set<String> renamable) {
     private boolean matchesAt(int start, List<String> text) {
         Map<String, String> renamed = new HashMap<>();
         for (int i = 0; i < tokens.size(); i++) {
-            String own = tokens.get(i);
-            String other = text.get(start + i);
-            if (renamable.contains(own) && SourceVersion.isName(other)) {
+            String wanted = tokens.get(i);
+            String found = text.get(start + i);
+            if (renamable.contains(wanted) && SourceVersion.isName(found)) {
                 // A variable, a field and a method may share a name, and only one of them be renamed.
                 String use = (JavaLexer.at(tokens, i - 1).equals(".") ? "." : "")
                         + (JavaLexer.at(tokens, i + 1).equals("(") ? "(" : "");
-                if (!renamed.computeIfAbsent(use + own, first -> other).equals(other)) {
+                if (!renamed.computeIfAbsent(use + wanted, first -> found).equals(found)) {
                     return false;
                 }
-            } else if (!own.equals(other)) {
+            } else if (!wanted.equals(found)) {
                 return false;
             }
         }

@@ -14,13 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Rewrites a lab's instruction pages for a handout, with the course's points, pass mark and deadline. */
+/** Adapts a lab's instruction pages to the course, by patterns that match their English and French wording. */
 final class CourseInstructions {
 
-    private static final Pattern PASSING = Pattern.compile(
+    private static final Pattern PASS_SENTENCE = Pattern.compile(
             "(To\\s+pass,\\s+you\\s+need\\s+|Pour\\s+réussir,\\s+il\\s+vous\\s+faut\\s+)\\d+([^.]*\\.)");
-    private static final Pattern GUARANTEES = Pattern.compile("(?m)^#+ (Guarantees|Garanties)$");
-    private static final Pattern MISTAKES = Pattern.compile("(?m)^## .*(classic mistakes|erreurs classiques)$");
+    private static final Pattern GUARANTEES_HEADING = Pattern.compile("(?m)^#+ (Guarantees|Garanties)$");
+    private static final Pattern MISTAKES_HEADING = Pattern.compile("(?m)^## .*(classic mistakes|erreurs classiques)$");
     private static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
 
     /** Sentences that state sums of points, which are wrong once the course changes the points. */
@@ -35,11 +35,11 @@ final class CourseInstructions {
             Pattern.compile("\\s(A broken guarantee costs|Each guarantee must hold)[^.]*\\.");
     private static final Pattern HINT_OFFER = Pattern.compile("  more hints: .*\n| `--hint 2` shows the next one\\.");
 
-    private static final Pattern GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
+    private static final Pattern PASS_MARK_IN_GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
 
     private static final Pattern ENOUGH_TO_PASS =
             Pattern.compile("(This page is enough to pass\\. |Cette page suffit pour réussir\\. )([^.]*\\.)");
-    private static final Pattern MARKING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
+    private static final Pattern MARKING_HEADING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
     private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
 
     private final Lab lab;
@@ -64,10 +64,10 @@ final class CourseInstructions {
         for (Item item : defaults.items()) {
             text = withPoints(text, item, words);
         }
-        text = PASSING.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passSentence(found, words)));
+        text = PASS_SENTENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passSentence(found, words)));
         text = text.replaceAll(
                 "(?<=Use Java |Utilisez Java )17", Integer.toString(lab.java().number()));
-        text = GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
+        text = PASS_MARK_IN_GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
         if (!lab.items().equals(defaults.items())) {
             text = POINTS_SUM.matcher(text).replaceAll("");
         }
@@ -78,10 +78,10 @@ final class CourseInstructions {
             text = ENOUGH_TO_PASS.matcher(text).replaceAll("$2");
         }
         if (dropsGuarantees()) {
-            text = addBelow(GUARANTEES, GUARANTEE_DECIDES.matcher(text).replaceAll(""), words.noGuarantees());
+            text = addBelow(GUARANTEES_HEADING, GUARANTEE_DECIDES.matcher(text).replaceAll(""), words.noGuarantees());
         }
         if (!lab.classicMistakes().equals(defaults.classicMistakes())) {
-            text = addBelow(MISTAKES, withoutWaivedMistakes(text, words), noteOnWaived(words));
+            text = addBelow(MISTAKES_HEADING, withoutWaivedMistakes(text, words), noteOnWaived(words));
         }
         if (lab.terms().hints().isPresent()) {
             text = HINT_OFFER.matcher(text).replaceAll("");
@@ -106,10 +106,10 @@ final class CourseInstructions {
         text = HOURS.matcher(text).replaceAll("");
         text = text.replace("Rules that count", "Rules that are checked")
                 .replace("ègles qui comptent", "ègles contrôlées");
-        return addBelow(MARKING, text, words.essentialsOnly());
+        return addBelow(MARKING_HEADING, text, words.essentialsOnly());
     }
 
-    /** Rewrites or removes the sentences which say that a waived mistake counts. */
+    /** Rewrites or removes the sentences which say that a classic mistake counts, if the course waives it. */
     private String withoutWaivedMistakes(String page, Words words) {
         String counted = letters(lab.classicMistakes());
         String text = ANY_MISTAKE
@@ -208,7 +208,7 @@ final class CourseInstructions {
         return mistakes.stream().map(ClassicMistake::letter).collect(Collectors.joining(", "));
     }
 
-    /** Adds a quotation below the first such heading. */
+    /** Adds the note as a block quote below the first heading that matches. */
     private static String addBelow(Pattern heading, String page, String note) {
         return heading.matcher(page).replaceFirst(found -> Matcher.quoteReplacement(found.group() + "\n\n> " + note));
     }

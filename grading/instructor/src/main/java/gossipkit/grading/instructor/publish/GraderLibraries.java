@@ -92,6 +92,7 @@ final class GraderLibraries {
         return CheckCatalogue.shownClasses(lab).stream().anyMatch(type -> ClassFiles.refersTo(type, classRegex));
     }
 
+    /** The jar at that compression level, without Byte Buddy's second copy. */
     static byte[] repacked(byte[] jar, int level) throws IOException {
         SortedMap<String, byte[]> entries = JarBytes.entriesOf(jar);
         entries.keySet().removeIf(path -> path.startsWith(BYTE_BUDDY_COPY));

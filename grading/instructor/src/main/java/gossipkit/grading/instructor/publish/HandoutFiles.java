@@ -20,6 +20,7 @@ record HandoutFiles(SortedMap<String, byte[]> ofKit, SortedMap<String, byte[]> o
         }
     }
 
+    /** Adds a file by its path from the root. Markdown and XML files pass through {@link Cuts}. */
     void add(Path root, Path file) throws IOException {
         String path = PathOrder.withSlashes(root.relativize(file));
         byte[] content = PortableFiles.read(file);

@@ -48,13 +48,13 @@ public interface HandoutForm {
         return earnsNothing ? Optional.empty() : Optional.of("it gets " + report.score() + " points");
     }
 
-    /** Whether learners may get a starter that cannot be graded for that reason. */
+    /** Whether learners may get a starter that cannot be graded for the given reason. */
     default boolean accepts(Ungradable starter) {
         return false;
     }
 
     /** The lab as a standalone Maven project; empty if it needs the kit's modules. */
-    default Optional<ProjectFiles> standalone(KitFolder kit, boolean alone, Optional<ProjectPlace> earlier)
+    default Optional<ProjectFiles> standalone(KitFolder kit, boolean isOnlyLab, Optional<ProjectPlace> earlierPlace)
             throws IOException {
         return Optional.empty();
     }

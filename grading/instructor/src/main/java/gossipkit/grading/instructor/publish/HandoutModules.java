@@ -12,12 +12,10 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
 
     static final String POM_BESIDE_PROJECT = "labs.xml";
 
-    /** The folders that all labs need. */
-    private static final List<String> SHARED = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
+    private static final List<String> SHARED_FOLDERS = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
 
-    /** @param version the version of the grader's jars */
-    void add(List<Lab> labs, String version) throws IOException {
-        for (String folder : SHARED) {
+    void add(List<Lab> labs, String graderVersion) throws IOException {
+        for (String folder : SHARED_FOLDERS) {
             files.addAll(kit.root(), kit.root().resolve(folder));
         }
         for (Lab lab : labs) {
@@ -25,7 +23,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         }
         files.ofKit().keySet().removeIf(Contents::isHidden);
         // A handout depends on the version of the grader's jars, not on its own project version.
-        files.replace("pom.xml", "${project.version}", version);
+        files.replace("pom.xml", "${project.version}", graderVersion);
         files.replace("pom.xml", "<module>grading/parent</module>", "<module>grading</module>");
         if (files.ofTeachers().containsKey("pom.xml")) {
             renameKitPom();

@@ -169,14 +169,14 @@ final class HandoutProjects {
 
     private static String limits(Lab lab) {
         CallLimits limits = CheckLimits.withoutTimeout(lab);
-        Duration ofTest = CheckLimits.computing(lab, true);
+        Duration computingOfTest = CheckLimits.computing(lab, true);
         return String.format(
                 Locale.ROOT,
                 Resource.text(HandoutProjects.class, "project/limits.txt"),
                 limits.steps(),
                 limits.calls(),
-                ofTest.toSeconds(),
+                computingOfTest.toSeconds(),
                 CheckLimits.computing(lab, false).toSeconds(),
-                CheckLimits.computingOfTask(lab.limitFactor(), ofTest).toSeconds());
+                CheckLimits.computingOfTask(lab.limitFactor(), computingOfTest).toSeconds());
     }
 }

@@ -132,12 +132,12 @@ public final class HandoutRepository {
 
     /** The kit's last commit, or else the root commit, which has the handout in a repository made from a template. */
     private String findBase() {
-        String ofKit = git.run(
+        String lastKitCommit = git.run(
                 "rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");
-        if (ofKit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
+        if (lastKitCommit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
             throw refusal("it is a shallow clone. Run git fetch --unshallow there first");
         }
-        return ofKit.isEmpty() ? git.run("rev-list", "-1", "--max-parents=0", "HEAD") : ofKit;
+        return lastKitCommit.isEmpty() ? git.run("rev-list", "-1", "--max-parents=0", "HEAD") : lastKitCommit;
     }
 
     private List<Lab> findLabs() {
@@ -151,7 +151,7 @@ public final class HandoutRepository {
         return Stream.concat(inModules, places.keySet().stream()).map(this::lab).toList();
     }
 
-    /** The checksums list the labs in order. A handout from before they existed has only its links to the starters. */
+    /** The labs' order in the file of starter checksums. In older handouts, the order of the README's links. */
     private List<String> recordedOrder() {
         Matcher names = baseFiles.contains(StarterChanges.FILE)
                 ? CHECKSUM.matcher(git.run("show", base + ":" + StarterChanges.FILE))

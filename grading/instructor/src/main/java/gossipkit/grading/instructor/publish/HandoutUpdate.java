@@ -24,24 +24,24 @@ import java.util.stream.Collectors;
  */
 public final class HandoutUpdate {
 
-    private final HandoutRepository earlier;
+    private final HandoutRepository repository;
     private final Git git;
 
     /**
      * @param commit the new head of the branch; empty if the handout was up to date
-     * @param changed how many files were added, changed or removed
      * @param kept the learners' files of which this kit has another version
      */
     public record Result(Optional<String> commit, int changed, List<String> kept) {}
 
-    HandoutUpdate(HandoutRepository earlier) {
-        this.earlier = earlier;
-        this.git = earlier.git();
+    HandoutUpdate(HandoutRepository repository) {
+        this.repository = repository;
+        this.git = repository.git();
     }
 
     /**
      * Commits the files of a new handout, except those that learners edit. Changes nothing if it fails.
      *
+     * @param files by path; on return, only the learners' files are left in this map
      * @param starters the paths of the files that learners edit in teachers' projects
      */
     Result commit(SortedMap<String, byte[]> files, List<String> starters, List<Lab> allLabs) throws IOException {
@@ -53,31 +53,31 @@ public final class HandoutUpdate {
                             "GIT_DIR", git.run("rev-parse", "--absolute-git-dir"),
                             "GIT_WORK_TREE", tree.toString(),
                             "GIT_INDEX_FILE", scratch.path().resolve("index").toString()));
-            staging.run("read-tree", earlier.base());
+            staging.run("read-tree", repository.base());
             staging.run("checkout-index", "--all");
-            SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
-            ofKit.keySet()
-                    .removeIf(path ->
-                            earlier.isLearnerOwned(path) || starters.contains(path) && earlier.hasStarterLike(path));
-            replaceKitFiles(tree, ofKit);
-            ofKit.keySet().forEach(files::remove);
+            SortedMap<String, byte[]> kitFiles = new TreeMap<>(files);
+            kitFiles.keySet()
+                    .removeIf(path -> repository.isLearnerOwned(path)
+                            || starters.contains(path) && repository.hasStarterLike(path));
+            replaceKitFiles(tree, kitFiles);
+            kitFiles.keySet().forEach(files::remove);
             List<String> kept = differingPaths(tree, files);
-            staging.addAll(Handout.executables(ofKit));
+            staging.addAll(Handout.executables(kitFiles));
             String treeId = staging.run("write-tree");
-            int changed = git.paths("diff-tree", "-r", "--name-only", "-z", earlier.base(), treeId)
+            int changed = git.paths("diff-tree", "-r", "--name-only", "-z", repository.base(), treeId)
                     .size();
             if (changed == 0) {
                 return new Result(Optional.empty(), 0, kept);
             }
-            merge(git.run("commit-tree", "-p", earlier.base(), "-m", message(allLabs), treeId));
+            merge(git.run("commit-tree", "-p", repository.base(), "-m", message(allLabs), treeId));
             return new Result(Optional.of(git.run("rev-parse", "HEAD")), changed, kept);
         }
     }
 
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
         keepStarterChecksums(new StarterChanges(new KitFolder(tree)), files);
-        for (String path : git.filesOf(earlier.base())) {
-            if (!earlier.isLearnerOwned(path) && earlier.isRemovable(path)) {
+        for (String path : git.filesOf(repository.base())) {
+            if (!repository.isLearnerOwned(path) && repository.isRemovable(path)) {
                 Files.delete(tree.resolve(path));
             }
         }
@@ -103,7 +103,7 @@ public final class HandoutUpdate {
     /** Keeps the old starters' checksums. With new checksums, an untouched starter could look edited. */
     private void keepStarterChecksums(StarterChanges starters, SortedMap<String, byte[]> files) throws IOException {
         Map<String, String> kept = new TreeMap<>();
-        for (Lab lab : earlier.labs()) {
+        for (Lab lab : repository.labs()) {
             starters.handedOut(lab).ifPresent(checksum -> kept.put(lab.id(), checksum));
         }
         String text = HandoutRepository.CHECKSUM
@@ -114,16 +114,16 @@ public final class HandoutUpdate {
 
     private String message(List<Lab> allLabs) {
         String added = allLabs.stream()
-                .filter(lab -> !earlier.labs().contains(lab))
+                .filter(lab -> !repository.labs().contains(lab))
                 .map(Lab::id)
                 .collect(Collectors.joining(", "));
-        return (earlier.places().isEmpty() ? "Update to Gossip Kit " + KitVersion.text() : "Update the handout")
+        return (repository.places().isEmpty() ? "Update to Gossip Kit " + KitVersion.text() : "Update the handout")
                 + (added.isEmpty() ? "" : " and add " + added);
     }
 
     private void merge(String commit) {
         String message =
-                earlier.places().isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
+                repository.places().isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
         Program.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
         if (merge.succeeded()) {
             return;
@@ -132,7 +132,7 @@ public final class HandoutUpdate {
         if (git.attempt("rev-parse", "--quiet", "--verify", "MERGE_HEAD").succeeded()) {
             git.run("merge", "--abort");
         }
-        throw earlier.refusal(
+        throw repository.refusal(
                 conflicts.isEmpty()
                         ? "git says: " + merge.output().replaceAll("\\s+", " ")
                         : "your own commits and the new kit both change " + String.join(", ", conflicts)

@@ -61,7 +61,7 @@ record ImportedLabFile(
         return files;
     }
 
-    /** The files of a folder. Hidden checks among them are private. */
+    /** The files of a folder, all with {@code defaultRole}, except that hidden checks are private. */
     static List<ImportedLabFile> in(Path folder, Place place, FileRole defaultRole, boolean isPublished)
             throws IOException {
         List<ImportedLabFile> files = new ArrayList<>();

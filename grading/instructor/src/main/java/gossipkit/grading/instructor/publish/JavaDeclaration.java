@@ -52,7 +52,7 @@ record JavaDeclaration(Tree tree, String owner, int start, String text, String b
         }
     }
 
-    /** Finds each class and method of the unit. The body of a class starts at its first member. */
+    /** Finds each class and method of the file. A class's body starts at the first declaration in it. */
     private static List<JavaDeclaration> in(String text, CompilationUnitTree unit, SourcePositions positions) {
         List<JavaDeclaration> found = new ArrayList<>();
         for (Tree top : unit.getTypeDecls()) {

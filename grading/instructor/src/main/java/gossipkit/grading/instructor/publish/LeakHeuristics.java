@@ -45,11 +45,12 @@ final class LeakHeuristics {
     /** Flags a name that suggests answers, unless public code or the reference reads the file as data. */
     Optional<Leak> inName(String path) {
         String name = FilenameUtils.getName(path);
-        String ending = name.replaceFirst(".*\\d", "") + "\"";
+        // Code may compute a number in the name, so only the rest is sought, as the end of a string literal.
+        String nameEnd = name.replaceFirst(".*\\d", "") + "\"";
         boolean isKey = ANSWER_KEY.matcher(name).matches()
                 && sources.stream()
                         .noneMatch(file ->
-                                (file.role() == FileRole.LEARNER ? file.text() : file.visible()).contains(ending));
+                                (file.role() == FileRole.LEARNER ? file.text() : file.visible()).contains(nameEnd));
         return isKey ? Optional.of(new Leak(0, "its name suggests answers or notes for staff")) : Optional.empty();
     }
 
@@ -57,7 +58,7 @@ final class LeakHeuristics {
     Optional<Leak> in(String path, String text, boolean isOfStarter) {
         for (SolutionMarkers.Region region : SolutionMarkers.in(path, text)) {
             String marked = text.substring(region.start(), region.end());
-            if (path.endsWith(".java") ? hasCode(marked, isOfStarter) : hasText(marked)) {
+            if (path.endsWith(".java") ? hasRealCode(marked, isOfStarter) : hasRealText(marked)) {
                 String what = "a part that is marked as " + (region.isSolution() ? "a solution" : "hidden");
                 return Optional.of(Leak.at(text, region.start(), what));
             }
@@ -71,7 +72,7 @@ final class LeakHeuristics {
     }
 
     /** A starter may keep the markers around a stub, to show learners where to write. */
-    private boolean hasCode(String marked, boolean isOfStarter) {
+    private boolean hasRealCode(String marked, boolean isOfStarter) {
         List<String> tokens = JavaLexer.tokens(marked);
         boolean isStub = isOfStarter
                 && (String.join(" ", tokens).matches("return (null|false|true|0|- 1|\"\") ;|throw [^;]*;")
@@ -83,7 +84,8 @@ final class LeakHeuristics {
         return !tokens.isEmpty() && !isStub;
     }
 
-    private static boolean hasText(String marked) {
+    /** Whether there is more than a placeholder between the opening and the closing marker. */
+    private static boolean hasRealText(String marked) {
         String inside = marked.startsWith("<!--")
                 ? marked.replaceAll("\\A<!--.*?-->|<!--[^<]*-->\\z", "")
                 : marked.replaceAll("\\A.*|\n\\h*[/#%-].*\\z", "");

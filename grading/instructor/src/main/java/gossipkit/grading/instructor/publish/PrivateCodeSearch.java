@@ -24,10 +24,11 @@ final class PrivateCodeSearch {
     /** From this length on, a body is recognised even if the fields and methods that it uses have other names. */
     private static final int LONG_TOKENS_MIN = 30;
 
-    /** Edited copies are recognised only for methods with this many fingerprints, about ten lines. */
+    /** Edited copies are recognised only for methods with this many hashed fragments, about ten lines. */
     private static final int PRINTS_MIN = 14;
 
     private static final int SIMILARITY_PERCENT_MIN = 80;
+    /** A number of two or more digits that is no power of ten, or a string of eight or more characters. */
     private static final Pattern DISTINCTIVE_LITERAL = Pattern.compile("(?!10*\\D?$)\\d{2,}.*|\".{8,}\"");
 
     private final Map<CodePassage, String> soughtEverywhere = new LinkedHashMap<>();
@@ -56,7 +57,7 @@ final class PrivateCodeSearch {
                 .toList();
         secret.forEach(file -> given.addAll(starterClassesOf(file)));
         fingerprinting = new Fingerprinting(given);
-        secret.forEach(this::add);
+        secret.forEach(this::addPrivateCodeOf);
     }
 
     private List<String> starterClassesOf(ImportedLabFile file) {
@@ -68,7 +69,7 @@ final class PrivateCodeSearch {
     }
 
     /** Adds the file's private tests, methods and marked regions to the search, unless learners have them anyway. */
-    private void add(ImportedLabFile file) {
+    private void addPrivateCodeOf(ImportedLabFile file) {
         List<JavaDeclaration> parts = JavaDeclaration.in(file.text());
         List<CodePassage.Reading> publicCode = new ArrayList<>(published);
         publicCode.add(CodePassage.read(file.visible()));
@@ -77,7 +78,7 @@ final class PrivateCodeSearch {
         if (isOfTests) {
             parts.stream()
                     .filter(part -> part.isTopLevel() && !part.tests().isEmpty() && file.role() == FileRole.PRIVATE)
-                    .forEach(type -> add(
+                    .forEach(type -> seek(
                             soughtEverywhere,
                             new CodePassage(type.body(), Set.of()),
                             "the hidden tests " + type.name(),
@@ -108,12 +109,13 @@ final class PrivateCodeSearch {
         for (SolutionMarkers.Region region : SolutionMarkers.in(file.path(), file.text())) {
             CodePassage marked = new CodePassage(file.text().substring(region.start(), region.end()), Set.of());
             if (marked.tokens().size() >= TOKENS_MIN) {
-                add(soughtOutsideJava, marked, "code that is marked in " + file.name(), publicCode);
+                seek(soughtOutsideJava, marked, "code that is marked in " + file.name(), publicCode);
             }
         }
     }
 
-    private void add(
+    /** Adds the passage to {@code sought}, unless the public code has it too. */
+    private void seek(
             Map<CodePassage, String> sought, CodePassage passage, String what, List<CodePassage.Reading> publicCode) {
         if (passage.lineIn(publicCode).isEmpty()) {
             sought.putIfAbsent(passage, "a copy of " + what);
@@ -125,19 +127,19 @@ final class PrivateCodeSearch {
         // A test may be named like the method that it calls.
         variables.remove(test.name());
         CodePassage body = new CodePassage(test.body(), variables);
-        add(soughtEverywhere, isDistinctive(body) ? body : new CodePassage(test.text(), Set.of()), what, publicCode);
+        seek(soughtEverywhere, isDistinctive(body) ? body : new CodePassage(test.text(), Set.of()), what, publicCode);
     }
 
     private void addLogic(
             JavaDeclaration method, Set<String> namesOfFile, String what, List<CodePassage.Reading> publicCode) {
         CodePassage body = new CodePassage(method.body(), method.names());
         if (body.tokens().size() >= LONG_TOKENS_MIN) {
-            add(soughtEverywhere, new CodePassage(body.tokens(), namesOfFile), what, publicCode);
+            seek(soughtEverywhere, new CodePassage(body.tokens(), namesOfFile), what, publicCode);
         } else if (isDistinctive(body)) {
-            add(soughtEverywhere, body, what, publicCode);
+            seek(soughtEverywhere, body, what, publicCode);
         } else {
             String fromName = method.text().substring(Math.max(0, method.text().indexOf(method.name() + "(")));
-            add(soughtOutsideJava, new CodePassage(fromName, Set.of()), what, publicCode);
+            seek(soughtOutsideJava, new CodePassage(fromName, Set.of()), what, publicCode);
         }
     }
 

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Collects the files of an imported project that learners get: the starter, given files and visible tests. */
+/**
+ * Collects the files of an imported project that learners get: the starter, given files and visible tests. A named
+ * starter is a folder that the teacher chose as the starter at the import, which makes all of it public.
+ */
 public final class ProjectContent {
 
     private final SortedMap<String, byte[]> byTeachersPath = new TreeMap<>();
@@ -29,15 +32,15 @@ public final class ProjectContent {
     private final SortedMap<String, byte[]> starter = new TreeMap<>();
     private final ProjectLayout layout;
 
-    /** @param earlier the project's place in the handout that is updated */
-    ProjectContent(ProjectFolder project, Path starterFolder, Optional<ProjectPlace> earlier) throws IOException {
+    /** @param earlierPlace the project's place in the handout that is updated; empty for a new handout */
+    ProjectContent(ProjectFolder project, Path starterFolder, Optional<ProjectPlace> earlierPlace) throws IOException {
         SortedMap<String, byte[]> given = read(project, FileRole.GIVEN);
         SortedMap<String, byte[]> tests = read(project, FileRole.TESTS);
         given.putAll(tests);
         SortedMap<String, byte[]> fromStarter = starterFiles(project, starterFolder);
         Set<String> testFiles = new HashSet<>(tests.keySet());
-        Set<String> edited = new HashSet<>(fromStarter.keySet());
-        edited.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
+        Set<String> learnersEdit = new HashSet<>(fromStarter.keySet());
+        learnersEdit.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
         fromStarter.keySet().stream()
                 .filter(path -> isTestSource(path, fromStarter.get(path)))
                 .forEach(testFiles::add);
@@ -47,7 +50,7 @@ public final class ProjectContent {
                     .map(file -> PathOrder.nameIn(starterFolder, file))
                     .ifPresent(copy -> {
                         given.remove(path);
-                        edited.remove(copy);
+                        learnersEdit.remove(copy);
                         if (tests.containsKey(path)) {
                             testFiles.add(copy);
                         }
@@ -55,7 +58,7 @@ public final class ProjectContent {
         }
         if (!project.hasNamedStarter()) {
             fromStarter.keySet().removeAll(given.keySet());
-            edited.removeAll(given.keySet());
+            learnersEdit.removeAll(given.keySet());
         }
         if (project.isTestsOnly()) {
             // Learners must test the code that the mutants are made from, also after the teacher has changed it.
@@ -64,7 +67,7 @@ public final class ProjectContent {
                         .map(file -> PathOrder.nameIn(starterFolder, file))
                         .orElse(path);
                 fromStarter.put(target, Files.readAllBytes(project.project().resolve(path)));
-                edited.remove(target);
+                learnersEdit.remove(target);
             }
         }
         byTeachersPath.putAll(given);
@@ -74,10 +77,10 @@ public final class ProjectContent {
                 testFiles,
                 Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(FileRole.LEARNER)))
                         .filter(any -> project.hasNamedStarter()),
-                earlier);
+                earlierPlace);
         byTeachersPath.forEach((path, content) -> {
             String target = layout.pathOf(path);
-            (edited.contains(path) ? starter : files).put(target, byTeachersPath.getOrDefault(target, content));
+            (learnersEdit.contains(path) ? starter : files).put(target, byTeachersPath.getOrDefault(target, content));
         });
         starter.keySet().removeAll(files.keySet());
         files.putAll(starter);

@@ -23,19 +23,16 @@ final class ProjectFiles {
     private final List<String> notes = new ArrayList<>();
     private final ProjectPlace place;
 
-    /**
-     * @param alone whether the handout has no other lab, so that the project can be its root
-     * @param earlier the project's place in the handout that is updated
-     */
-    ProjectFiles(KitFolder kit, Lab lab, boolean alone, Optional<ProjectPlace> earlier) throws IOException {
+    /** A handout's only lab can be its root. If the handout is updated, the project stays in {@code oldPlace}. */
+    ProjectFiles(KitFolder kit, Lab lab, boolean isOnlyLab, Optional<ProjectPlace> oldPlace) throws IOException {
         ProjectFolder project = new ProjectFolder(kit.rootOf(lab));
-        ProjectContent content = new ProjectContent(project, kit.exercise(lab), earlier);
+        ProjectContent content = new ProjectContent(project, kit.exercise(lab), oldPlace);
         new LeakSearch(project).requireNoneIn(content.byTeachersPaths());
         ProjectLayout layout = content.layout();
         files.putAll(content.files());
         starter.putAll(content.starter());
-        boolean fitsRoot = alone && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
-        String folder = earlier.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
+        boolean fitsRoot = isOnlyLab && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
+        String folder = oldPlace.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
         addPom(new ProjectPom(lab, layout, folder));
         PublicProject.hiddenTasks(lab).stream()
                 .filter(task -> !lab.isTestsOnly())
@@ -73,7 +70,7 @@ final class ProjectFiles {
         return files;
     }
 
-    /** The sources that learners edit. */
+    /** The texts of the sources that learners edit. */
     List<String> starter() {
         return starter.keySet().stream()
                 .filter(path -> path.endsWith(".java") && (place.folder() + path).startsWith(place.sources()))

@@ -38,9 +38,9 @@ record ProjectForm(Lab lab) implements HandoutForm {
     }
 
     @Override
-    public Optional<ProjectFiles> standalone(KitFolder kit, boolean alone, Optional<ProjectPlace> earlier)
+    public Optional<ProjectFiles> standalone(KitFolder kit, boolean isOnlyLab, Optional<ProjectPlace> oldPlace)
             throws IOException {
-        return Optional.of(new ProjectFiles(kit, lab, alone, earlier));
+        return Optional.of(new ProjectFiles(kit, lab, isOnlyLab, oldPlace));
     }
 
     /** For a handout that already has this lab in the kit's modules: adds the given files and tests to read. */
@@ -84,7 +84,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         paths.removeIf(path -> path.contains(ProjectJar.rootOf(lab.id())));
     }
 
-    /** Learners' classes need the given types of a lab of release 1.2.0, even if it was imported anew. */
+    /** An update keeps the given types from release 1.2.0: learners' code needs them even after a new import. */
     @Override
     public boolean keeps(String path) {
         return path.matches("exercise/src/main/(resources|java/gossipkit/" + lab + ")/.*");

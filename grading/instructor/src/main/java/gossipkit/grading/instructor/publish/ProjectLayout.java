@@ -17,7 +17,8 @@ import org.apache.commons.lang3.StringUtils;
 
 /**
  * Decides where learners get the files of a teacher's project. A project with a build file or a named starter keeps
- * its paths. Any other gets one folder for code and one for tests, which Maven and editors need.
+ * its paths. Any other gets one folder for code and one for tests, which Maven and editors need. A version
+ * folder is a top folder, such as {@code solution} or {@code starter}, that holds one version of the code.
  */
 final class ProjectLayout {
 
@@ -27,7 +28,7 @@ final class ProjectLayout {
 
     private final Map<String, String> packages = new TreeMap<>();
     private final Set<String> testFiles;
-    private final Set<String> ofNamedStarter;
+    private final Set<String> starterPaths;
     private final boolean hasVersionFolders;
     private final boolean followsStarter;
     private final boolean keepsPaths;
@@ -49,7 +50,7 @@ final class ProjectLayout {
             return rootOf(reference.firstKey(), packageFolder(reference.get(reference.firstKey())));
         }
 
-        /** Whether the reference is in a top folder, such as {@code solution}, that is not the learners' too. */
+        /** Whether the reference is in a version folder that the learners' paths do not have. */
         boolean lacksTopFolder() {
             String root = referenceRoot();
             return StarterFolder.isInSolution(root)
@@ -67,7 +68,7 @@ final class ProjectLayout {
             Set<String> testFiles,
             Optional<NamedStarter> named,
             Optional<ProjectPlace> earlier) {
-        this.ofNamedStarter = named.map(NamedStarter::paths).orElse(Set.of());
+        this.starterPaths = named.map(NamedStarter::paths).orElse(Set.of());
         this.testFiles = testFiles;
         files.forEach((path, content) -> {
             if (path.endsWith(".java")) {
@@ -98,7 +99,7 @@ final class ProjectLayout {
         }
     }
 
-    /** Whether paths begin with a version folder, such as {@code solution}, which learners' paths leave out. */
+    /** Whether the teacher's paths begin with a version folder, which learners' paths leave out. */
     private boolean usesVersionFolders(Optional<NamedStarter> named) {
         return followsStarter
                 ? named.orElseThrow().lacksTopFolder()
@@ -138,7 +139,7 @@ final class ProjectLayout {
 
     private String withoutVersion(String path) {
         // The import stores a loose class of the starter under the path of the reference.
-        boolean isLearnersPath = ofNamedStarter.contains(path) && !(followsStarter && StarterFolder.isInSolution(path));
+        boolean isLearnersPath = starterPaths.contains(path) && !(followsStarter && StarterFolder.isInSolution(path));
         return hasVersionFolders && !isLearnersPath ? StarterFolder.withoutVersion(path) : path;
     }
 

@@ -22,11 +22,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.io.FilenameUtils;
 
-/**
- * Checks whether an imported project's own pom works in a handout, and generates a pom in case it does not.
- *
- * @param folder the project's folder in the handout
- */
+/** Checks whether an imported project's own pom works in its {@code folder} of a handout, and can generate one. */
 record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
 
     private static final Pattern BASE_FOLDER = Pattern.compile("^(\\$\\{(project\\.)?basedir}/?|\\./|\\.$)");
@@ -89,7 +85,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                 .findFirst();
     }
 
-    /** The texts of the elements whose paths end in {@code names}. Does not resolve XML entities. */
+    /** The texts of the elements whose paths, as in a/b/c, end in the regex {@code names}. Resolves no entities. */
     static List<String> values(String pom, String names) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -122,6 +118,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         }
     }
 
+    /** The generated pom. The values are in the order of the placeholders in pom.xml.txt. */
     String text() {
         CardNode card = Labs.card(lab.id()).get("exercise").get("imported");
         String resources = card.texts("resources").stream()

@@ -23,7 +23,9 @@ final class PublicProject {
 
     private static final Pattern FILE_LIST_KEY =
             Pattern.compile("/exercise/imported/(files|hidden|published|resources|workingDirectory)");
+    /** An entry of lab.yaml about one check: group 1 is the task, and group 2 the check's name. */
     private static final Pattern CHECK_ENTRY = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
+
     private static final Pattern CLASS_ENTRY = Pattern.compile("/exercise/items/[^/]+/class=(.*)");
     private static final String LEFT_OUT = "/exercise/imported/leftOut=";
 

@@ -15,7 +15,7 @@ public final class WorstCaseTime {
 
     private WorstCaseTime() {}
 
-    /** In minutes on one core, rounded up. */
+    /** In minutes on one core, rounded up. A task's visible and hidden checks each count with a limit of their own. */
     public static long minutes(Lab lab) {
         CheckCatalogue catalogue = CheckCatalogue.of(lab);
         Duration total = Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream())

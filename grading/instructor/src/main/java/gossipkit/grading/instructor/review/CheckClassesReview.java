@@ -46,7 +46,6 @@ final class CheckClassesReview {
         return Finding.of("each task has a class of checks", shown.size() + hidden.size() + " classes", review.flaws);
     }
 
-    /** A flaw in the source of that check. */
     static Flaw flawIn(KitFolder kit, Method check, String what) {
         return source(kit, check.getDeclaringClass()).flaw(what, " " + check.getName() + "(");
     }
@@ -96,7 +95,7 @@ final class CheckClassesReview {
                         problemOf(type, method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
     }
 
-    private Optional<String> problemOf(Class<?> type, Method method, boolean ofGuarantee) {
+    private Optional<String> problemOf(Class<?> type, Method method, boolean isGuarantee) {
         Check check = method.getAnnotation(Check.class);
         boolean isHidden = type.getPackageName().endsWith(".hidden");
         Optional<String> missingRulesProblem = isHidden
@@ -105,10 +104,10 @@ final class CheckClassesReview {
         if (check == null && missingRulesProblem.isEmpty()) {
             return Optional.empty();
         }
-        if (ofGuarantee && (check == null || check.rules().length > 0)) {
+        if (isGuarantee && (check == null || check.rules().length > 0)) {
             return Optional.of("a guarantee names no rules: @Check(rules = {})");
         }
-        if (check == null || check.rules().length == 0 && !ofGuarantee && missingRulesProblem.isPresent()) {
+        if (check == null || check.rules().length == 0 && !isGuarantee && missingRulesProblem.isPresent()) {
             return missingRulesProblem;
         }
         if (!TestMethods.isTest(method)) {

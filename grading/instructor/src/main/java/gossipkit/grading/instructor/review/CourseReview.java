@@ -43,6 +43,7 @@ public final class CourseReview {
     public void requireChecks() {
         for (String name : CourseFolder.labsIn(course.visibleChecks())) {
             Lab lab = Labs.whole(name);
+            // The course's classes come last, so that a repeated id is blamed on them and not on the kit's.
             List<Class<?>> checkClasses = CheckCatalogue.shownClasses(lab).stream()
                     .sorted(Comparator.comparing(ActiveCourse::has))
                     .toList();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import picocli.CommandLine.Help;
 
-/** Checks for {@code kit verify} that the commands in a lab's debrief print the answers that the page shows. */
+/** Checks for {@code kit verify} that each sh block of a lab's debrief prints the lines of its text block. */
 final class DebriefReview {
 
     private static final String REQUIREMENT = "the debrief's experiments print its answers";

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 
-/** Checks for {@code kit verify} that the last example test in the instructions works as a learner's test. */
+/**
+ * Checks for {@code kit verify} that the last example test in the instructions works as a learner's test. It must pass
+ * on correct solutions, and fail on a trivial one: an implementation that takes no effort and deserves no points.
+ */
 final class ExampleTestReview {
 
     private static final String REQUIREMENT = "the example test passes on correct solutions and fails on a trivial one";

@@ -57,7 +57,7 @@ final class HuntReview {
     private Optional<String> problemOf(Bug bug, Grader grader) {
         String item = bug.mutant().declared();
         try {
-            // Compiles the original first, because only a source without errors can be rearranged.
+            // A hunt reorders the private methods. Only a source without errors allows that, so compile it first.
             equipment.subjects().compile(sources(bug, bug.source()));
             try (LoadedSubject subject = equipment.subjects().load(sources(bug, bug.rearranged(SEED)))) {
                 List<CheckInfo> checks = grader.catalogue().of(lab.item(item).orElseThrow());

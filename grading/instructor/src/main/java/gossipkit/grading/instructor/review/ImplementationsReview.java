@@ -51,7 +51,7 @@ final class ImplementationsReview {
         return Finding.of("all arguments and results can be sent to the sandbox", "their types fit", flaws);
     }
 
-    /** Checks the variants and the trivial implementations; empty if the lab has none and needs none. */
+    /** Checks the variants and the trivial (no-effort) implementations; empty if the lab has none and needs none. */
     Optional<Finding> samples() {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;

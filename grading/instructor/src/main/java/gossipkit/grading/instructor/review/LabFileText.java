@@ -53,7 +53,7 @@ record LabFileText(Path path, String text) {
         return new Flaw(path, lineAt(index), what);
     }
 
-    /** A flaw at the last landmark found. Each text is searched for after the one before, until one is missing. */
+    /** A flaw at the last landmark found. Landmarks are texts, searched for one after another until one is missing. */
     Flaw flaw(String what, String... landmarks) {
         int index = -1;
         for (String landmark : landmarks) {

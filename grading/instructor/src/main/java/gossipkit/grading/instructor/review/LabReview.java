@@ -33,7 +33,7 @@ public final class LabReview {
         this.progress = progress;
     }
 
-    /** Runs all reviews, and returns whether the lab passes them. */
+    /** Runs all reviews, and returns whether the lab passes them. {@code seeds} is how many seeds to grade with. */
     public boolean run(int seeds) {
         Optional<CheckCatalogue> checks = checks();
         checks.ifPresent(all -> report(LabYamlReview.review(kit, all)));

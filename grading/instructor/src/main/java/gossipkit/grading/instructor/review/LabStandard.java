@@ -19,7 +19,7 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
         return lab.isImported() ? new ImportedStandard(lab) : new WrittenStandard(lab);
     }
 
-    /** Returns the problem, or empty if rules, hints, mutants and variants are optional for this lab. */
+    /** Filters a problem with rules, hints, mutants or variants: empty for an imported lab, which may lack them. */
     <T> Optional<T> unlessOptional(T problem);
 
     /** What is wrong with the task, given its numbers of visible and hidden classes of checks. */
@@ -31,6 +31,7 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
     /** The name of the type that the checks call. */
     String calledType();
 
+    /** Judges whether the starter's grade is low enough. A flaw points into the starter's {@code folder}. */
     Finding starter(GradeReport report, Path folder);
 
     /** Reviews what learners read. The checks are empty if they cannot be listed. */

@@ -37,7 +37,7 @@ final class LabYamlReview {
     private static final int HINTS = 3;
     private static final int HINT_CHARS_MIN = 30;
     private static final int HINT_CHARS_MAX = 180;
-    private static final double FALSE_ALARM_MAX = 1e-9;
+    private static final double FALSE_ALARM_MAX = 1e-9; // the chance that correct code fails in one grade
     private static final Pattern RULE = Pattern.compile("\\b[A-Z]\\d+\\b");
     private static final Pattern ASSUMES_EXCEPTION = Pattern.compile("makes your code throw|that the exception names");
 
@@ -84,16 +84,16 @@ final class LabYamlReview {
                 flaws.add(card.flaw("no check names the rule " + rule.id(), section, " " + rule.id() + ":"));
             }
         }
-        List<CheckInfo> markedChecks = Stream.concat(
+        List<CheckInfo> properties = Stream.concat(
                         part.items().stream().flatMap(item -> checks.of(item).stream()),
                         checks.guarantees().stream().filter(check -> part.equals(lab.exercise())))
                 .toList();
-        markedChecks = markedChecks.stream().filter(CheckInfo::isMarkedProperty).toList();
-        double falseAlarm = markedChecks.stream()
+        properties = properties.stream().filter(CheckInfo::isMarkedProperty).toList();
+        double falseAlarm = properties.stream()
                 .mapToDouble(check -> falseAlarmInAGrade(check.method()))
                 .sum();
         if (falseAlarm >= FALSE_ALARM_MAX) {
-            markedChecks.stream()
+            properties.stream()
                     .map(CheckInfo::method)
                     .max(Comparator.comparingDouble(method -> tries(method) * falseAlarm(method)))
                     .ifPresent(worst -> flaws.add(CheckClassesReview.flawIn(
@@ -135,7 +135,7 @@ final class LabYamlReview {
     private void reviewHints() {
         for (CheckInfo check : checks.checks()) {
             if (!check.hidden() && !ActiveCourse.adds(lab.id(), check.type())) {
-                problemOfOwnHints(check)
+                problemOfCheckHints(check)
                         .flatMap(LabStandard.of(lab)::unlessOptional)
                         .ifPresent(what -> flaws.add(card.flaw(
                                 nameWithoutTask(check.id()) + " " + what,
@@ -155,9 +155,9 @@ final class LabYamlReview {
     }
 
     /** A check whose rules have clauses uses the clauses' hints, and may add one hint of its own. */
-    private Optional<String> problemOfOwnHints(CheckInfo check) {
+    private Optional<String> problemOfCheckHints(CheckInfo check) {
         if (check.hints().size() > 1 || lab.clauses().isEmpty()) {
-            return problemOfHints(check.hints());
+            return problemOfStandaloneHints(check.hints());
         }
         return check.rules().stream()
                 .filter(rule ->
@@ -168,13 +168,13 @@ final class LabYamlReview {
 
     private void reviewClauses() {
         for (Clause clause : lab.clauses().values()) {
-            problemOfEachHint(clause.hints())
+            problemOfCountOrWording(clause.hints())
                     .ifPresent(what ->
                             flaws.add(card.flaw(clause.id() + " " + what, " clauses:", " " + clause.id() + ":")));
         }
     }
 
-    private static Optional<String> problemOfEachHint(List<String> hints) {
+    private static Optional<String> problemOfCountOrWording(List<String> hints) {
         if (hints.size() != HINTS || Set.copyOf(hints).size() != HINTS) {
             return Optional.of(
                     "needs three different hints, and has " + Set.copyOf(hints).size());
@@ -192,9 +192,9 @@ final class LabYamlReview {
         return Optional.empty();
     }
 
-    /** A check's own hints cannot know which clause failed, so they must ask a question and name the rule. */
-    private static Optional<String> problemOfHints(List<String> hints) {
-        Optional<String> basicProblem = problemOfEachHint(hints);
+    /** Standalone hints belong to a check, not to a clause. So they must ask a question and name the rule. */
+    private static Optional<String> problemOfStandaloneHints(List<String> hints) {
+        Optional<String> basicProblem = problemOfCountOrWording(hints);
         if (basicProblem.isPresent()) {
             return basicProblem;
         }
@@ -226,7 +226,7 @@ final class LabYamlReview {
         }
         for (Guarantee guarantee : lab.guarantees()) {
             String name = nameWithoutTask(guarantee.check());
-            problemOfHints(lab.hints().get(guarantee.check()))
+            problemOfStandaloneHints(lab.hints().get(guarantee.check()))
                     .ifPresent(what -> flaws.add(card.flaw(name + " " + what, "\nguarantees:", " " + name + ":")));
         }
     }

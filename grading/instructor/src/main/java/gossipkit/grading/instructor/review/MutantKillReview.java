@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Checks for {@code kit verify} that each mutant is killed by the task that it declares, with several seeds. */
+/** For {@code kit verify}: with each seed, a mutant must fail its declared task. Classic mistakes must be noticed. */
 final class MutantKillReview {
 
     private final Subjects subjects;
@@ -42,7 +42,7 @@ final class MutantKillReview {
         List<Flaw> flaws = new ArrayList<>();
         for (KnownMutant mutant : mutants) {
             progress.accept("mutant " + (mutants.indexOf(mutant) + 1) + " of " + mutants.size());
-            flawOf(mutant).ifPresent(flaw -> {
+            problemOf(mutant).ifPresent(flaw -> {
                 wrong.add(mutant.id() + " (" + flaw + ")");
                 flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another task"));
             });
@@ -51,16 +51,16 @@ final class MutantKillReview {
         return new Finding(description + " is killed by the task that it declares", wrong.isEmpty(), detail, flaws);
     }
 
-    private Optional<String> flawOf(KnownMutant mutant) {
+    private Optional<String> problemOf(KnownMutant mutant) {
         SubjectSources sources = Ungradable.orFault(subjects.mutant(mutant)::sources);
         LoadedSubject loaded = Ungradable.orFault(() -> subjects.load(sources));
-        if (mutant.bonus() && changesTheBase(sources) && failsOutsideTheBonus(loaded)) {
+        if (mutant.bonus() && changesCodeOutsideTheBonus(sources) && failsOutsideTheBonus(loaded)) {
             return Optional.of("it also fails outside the bonus");
         }
         return firstSurvivingSeed(mutant, loaded).map(seed -> "it passes " + mutant.declared() + " with seed " + seed);
     }
 
-    private boolean changesTheBase(SubjectSources mutant) {
+    private boolean changesCodeOutsideTheBonus(SubjectSources mutant) {
         SubjectSources reference = Ungradable.orFault(subjects.reference(lab)::sources);
         return !mutant.base().files().equals(reference.base().files());
     }

@@ -50,6 +50,7 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
 
     /** The text that an import prints last: the grade of the teacher's tests, and advice on the pass mark. */
     public String text() {
+        // Bare calls are tests that merely call the code. The advised pass mark is halfway from their points to 100.
         long bareCallPoints = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
         String advice = bareCallPoints == 100
                 ? "Write mutants that give wrong results."

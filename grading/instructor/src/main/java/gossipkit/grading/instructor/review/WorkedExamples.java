@@ -46,6 +46,7 @@ final class WorkedExamples {
         return Optional.of(source.append('}').toString());
     }
 
+    /** Turns a line {@code expression; // => text} into an assertion that the expression prints as that text. */
     private static String withAssertion(String code) {
         Matcher expectation = EXPECTATION.matcher(code);
         if (!expectation.matches()) {

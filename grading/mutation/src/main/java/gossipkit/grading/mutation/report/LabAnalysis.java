@@ -79,8 +79,8 @@ public final class LabAnalysis {
     }
 
     /**
-     * Whether {@link #report} has nothing slow left to run. The classic mutants' verdicts are taken to be cached if the
-     * reference's grade was, since an edit of the checks or the reference invalidates both.
+     * Whether {@link #report} has nothing slow left to run. It takes the classic mutants' {@link MutantVerdict}s to be
+     * cached if the reference's grade was, since an edit of the checks or the reference invalidates both.
      */
     public boolean isComplete() {
         return !hasScore() || killMatrix.isComplete() && referenceGrade.origin() == ResultOrigin.CACHE;
@@ -97,7 +97,7 @@ public final class LabAnalysis {
         for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             ResultWithOrigin<MutantVerdict> verdict =
-                    cached(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
+                    findOrRun(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
             classics.add(new ExplainedMutant(result, verdict.result()));
             classicOrigins.add(verdict.origin());
         }
@@ -115,7 +115,7 @@ public final class LabAnalysis {
 
     private void gradeReference() {
         if (referenceGrade == null) {
-            referenceGrade = cached(
+            referenceGrade = findOrRun(
                     reportCache("grade of the reference"),
                     "seeds " + run.seeds(),
                     reference.files().toString(),
@@ -133,7 +133,7 @@ public final class LabAnalysis {
                 ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));
     }
 
-    private static <T extends Record> ResultWithOrigin<T> cached(
+    private static <T extends Record> ResultWithOrigin<T> findOrRun(
             ResultStore store, String id, String code, Class<T> type, Supplier<T> running) {
         return store.find(id, code, type)
                 .map(result -> new ResultWithOrigin<>(result, ResultOrigin.CACHE))

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Whether each result of a mutation report was recorded, cached or computed now. For PIT, see {@link PitOutcome}.
  *
  * @param mutants the origin of each mutant's result with each seed
- * @param classicRuns the origin of each classic mutant's verdict and smallest run
+ * @param classicRuns the origin of each classic mistake's example: whether its mutant passes, and its smallest run
  * @param cache the folder with the lab's cached results
  */
 public record ReportProvenance(

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The score of a lab's written mutants (not PIT's). The matrix may be incomplete, except for each mutant's status. */
+/** The score of a lab's written mutants (not PIT's). Each mutant's status is final, but it may lack some killers. */
 public record WrittenScore(KillMatrix matrix) {
 
     public Lab lab() {

@@ -36,7 +36,7 @@ public final class DisguisingWrapper implements HostWrapper {
         return Disguise.of(contract.type(), constructor.call(secretArguments), random);
     }
 
-    /** Shows only an exception of the API types, or a JDK exception's bare type. A message could name the class. */
+    /** Keeps an exception of the API types. Others lose their message, which could reveal the implementation. */
     @Override
     public Throwable shown(Throwable thrown) {
         if (thrown instanceof OutOfMemoryError) {

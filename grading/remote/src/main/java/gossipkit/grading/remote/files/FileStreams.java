@@ -29,6 +29,7 @@ public final class FileStreams {
 
     private FileStreams() {}
 
+    // Each method returns the arguments for another constructor. An Object is a String, a File or a Charset.
     @Replaces("java/io/FileInputStream.<init>")
     public static FileChannel reading(Object file) throws IOException {
         return open(file, StandardOpenOption.READ);

@@ -46,6 +46,7 @@ public class MemoryFile extends File {
 
     @Override
     public final String getPath() {
+        // The name is still null while the constructor calls super.exists().
         return name == null ? INVALID_PATH : name;
     }
 

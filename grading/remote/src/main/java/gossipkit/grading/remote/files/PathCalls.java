@@ -103,6 +103,7 @@ public final class PathCalls {
 
     /** Moves a test's File or Path argument, which JUnit may have made from a string, into the check's files. */
     public static Object adopted(Object file) {
+        // Only the JDK's classes are in a named module, so any other file is in memory already.
         if (file == null || !file.getClass().getModule().isNamed()) {
             return file;
         }

@@ -15,7 +15,8 @@ import org.objectweb.asm.Type;
 
 /**
  * Stops a submission's call that is about to block on a queue or a lock. A member has one thread, so nothing could wake
- * it up, and no clock is needed to know that. The gate forbids timed waits and {@code await}.
+ * it up, and no clock is needed to know that. The gate forbids timed waits and {@code await}. If a test has started
+ * threads, the call may block.
  */
 public final class BlockingCallGuard {
 
@@ -95,7 +96,7 @@ public final class BlockingCallGuard {
         }
     }
 
-    /** An override may do anything. If it calls the JDK's method, that call is checked. */
+    /** A named module means the JDK. An override may do anything; its call of the JDK's method is checked. */
     private static boolean isImplementedByJdk(Class<?> type, String signature) {
         return type.getModule().isNamed()
                 || Arrays.stream(type.getMethods())

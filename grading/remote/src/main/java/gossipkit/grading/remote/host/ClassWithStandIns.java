@@ -7,10 +7,10 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Rewrites a class to use the {@link StandIns}, and adds a repeatable {@code hashCode()} if it inherits Object's. */
+/** Makes a class use {@link StandIns} (repeatable JDK replacements), and can replace Object's {@code hashCode()}. */
 final class ClassWithStandIns extends CallRewriter {
 
-    /** No source can declare a member with a hyphen in its name. */
+    /** No source can declare a field with a hyphen in its name. */
     private static final String IDENTITY_FIELD = "identity-number";
 
     private String className;

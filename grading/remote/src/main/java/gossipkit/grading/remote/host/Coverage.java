@@ -10,8 +10,8 @@ import java.util.Optional;
  * Records which probes (coverage points in the bytecode) a run reaches. The grader adds probes only to the copy of a
  * submission in which it looks for suspicious lines, and only the grader knows the line of each probe.
  *
- * <p>Code that runs between calls is left out, such as that of a returned collection: a host runs it at other times
- * than a check does.
+ * <p>Code that runs between calls is left out, such as that of a returned collection: a submission's own process runs
+ * it at other times than a check does.
  */
 public final class Coverage {
 

@@ -26,7 +26,6 @@ public final class DebugStop extends RuntimeException {
         return taken;
     }
 
-    /** Makes the next method of the subject stop. */
     public static void inNextMethod() {
         due = true;
     }

@@ -18,7 +18,6 @@ public final class DefaultZone {
         return MACHINE_ZONE;
     }
 
-    /** Sets the default time zone of this process to UTC. */
     public static void fix() {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }

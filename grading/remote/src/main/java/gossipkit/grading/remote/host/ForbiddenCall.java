@@ -16,7 +16,7 @@ public final class ForbiddenCall extends Error {
         super(message, null, false, false);
     }
 
-    /** Called by a trap, which throws the result. */
+    /** Called by a trap, which throws the result: a ForbiddenCall only if the submission is to blame. */
     public static Error reached(String reason) {
         SubmissionLine line = SubmissionLine.running().orElse(null);
         if (line == null) {
@@ -24,7 +24,7 @@ public final class ForbiddenCall extends Error {
         }
         String message = line + ": " + reason;
         if (Branches.isAnyTurned()) {
-            // The kit has forced a branch that leads here, so the submission is not to blame.
+            // The kit has forced a condition the other way, so the submission is not to blame.
             return new AssertionError(message);
         }
         line.submission().reachedForbidden(message);

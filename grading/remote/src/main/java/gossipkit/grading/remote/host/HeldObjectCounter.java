@@ -83,7 +83,7 @@ public final class HeldObjectCounter {
         }
     }
 
-    /** The kit's replacements for JDK classes are counted like the originals, not by their fields. */
+    /** False for the JDK's classes (in named modules), and for the kit's replacements, which count like those. */
     private static boolean hasFieldsToRead(Object object, Class<?> type) {
         boolean isCollection = object instanceof Map<?, ?> || object instanceof Collection<?>;
         return type != null

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public final class KnownEndlessLoops {
 
-    /** The size of a hash table, a prime. Colliding sites overwrite each other, but a set would be too slow. */
+    /** The size of {@link #lateSites}, a prime. Colliding sites overwrite each other, but a set would be too slow. */
     private static final int SLOTS = 4_093;
 
     private final List<LoopNest> endlessNests = new ArrayList<>();
@@ -24,7 +24,7 @@ public final class KnownEndlessLoops {
     /** The loops of one method that were running when the steps ran out, and their iterations in the current call. */
     private record LoopNest(int[] sites, int[] rounds) {
 
-        /** Counts an iteration. True once each loop reaches the limit. Any other step in this method resets it. */
+        /** Counts an iteration; true once each loop is at the limit. Other steps of the loops' method reset all. */
         boolean isEndlessAt(int site) {
             if (StepSite.methodOf(site) != StepSite.methodOf(sites[0])) {
                 return false;
@@ -66,7 +66,7 @@ public final class KnownEndlessLoops {
         return false;
     }
 
-    /** Notes a step in the second half of the call's budget. */
+    /** Notes a late step: one in the second half of the call's budget. */
     void noteLate(int site) {
         lateSites[Math.floorMod(site, SLOTS)] = site;
     }
@@ -78,9 +78,10 @@ public final class KnownEndlessLoops {
                 .sorted()
                 .boxed()
                 .collect(Collectors.groupingBy(StepSite::methodOf, TreeMap::new, Collectors.toList()));
-        byMethod.forEach((method, late) -> {
+        byMethod.forEach((entrySite, late) -> {
             int[] sites = late.stream().mapToInt(Integer::intValue).toArray();
-            if (!late.contains(method) && endlessNests.stream().noneMatch(nest -> Arrays.equals(nest.sites, sites))) {
+            boolean entered = late.contains(entrySite);
+            if (!entered && endlessNests.stream().noneMatch(nest -> Arrays.equals(nest.sites, sites))) {
                 endlessNests.add(new LoopNest(sites, new int[sites.length]));
             }
         });

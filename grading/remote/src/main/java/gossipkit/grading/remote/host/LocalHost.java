@@ -14,7 +14,7 @@ public final class LocalHost {
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
 
     /**
-     * @param className the class that implements the contract, among {@code classes}, which are by binary name
+     * @param className the class in {@code classes} that implements the lab's interface; all names are binary names
      * @throws ReflectiveOperationException if the class does not fit the contract
      */
     public LocalHost(Map<String, byte[]> classes, String className, Contract contract, HostWrapper wrapper)

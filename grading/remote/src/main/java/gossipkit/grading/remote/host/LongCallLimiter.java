@@ -8,17 +8,19 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Stops a long call in an imported lab before its process is killed, which would lose the other rows of its test. Many
  * tests may reach one endless loop, so a loop that has stopped two calls of a task cuts later calls short, except in a
- * test with a timeout. A turn is the run of one test or row.
+ * test with a timeout. A turn is the run of one test or row. A traced run repeats a test to list its calls.
  */
 public final class LongCallLimiter {
 
-    /** A prime, so that the periodic checks hit every site of a loop. */
+    /** A poll is a call of {@link #whyStopped}. The interval is a prime, so that polls hit every site of a loop. */
     private static final int STEPS_BETWEEN_POLLS = 1_021;
 
     private static final int POLLS_BETWEEN_HEAP_READINGS = 64;
     private static final int REDUCED_BUDGET_DIVISOR = 16;
 
+    /** For each loop that has stopped a call: after how many steps a later call in it counts as long. */
     private final Map<Loop, Long> reducedBudgets = new ConcurrentHashMap<>();
+
     private final Set<Loop> loopsStoppedTwice = ConcurrentHashMap.newKeySet();
     private Loop revisitedLoop;
     private String task;
@@ -27,9 +29,9 @@ public final class LongCallLimiter {
     private long stepsBeforeHeapCheck;
     private long heapBytesMin;
     private long polls;
-    private volatile boolean ranAtHalfTime;
+    private volatile boolean callRanAtHalfTime;
     private volatile boolean timeIsUp;
-    private volatile boolean wasPaused;
+    private volatile boolean countingWasPaused;
 
     /** A {@link StepSite} at which a call was stopped. It applies only to calls with the same task and budget. */
     private record Loop(String task, long budget, int site) {}
@@ -41,17 +43,16 @@ public final class LongCallLimiter {
         traced = isTraced;
         stepsBeforeHeapCheck = steps;
         timeIsUp = false;
-        wasPaused = false;
+        countingWasPaused = false;
     }
 
     /** Called when half of the turn's CPU time is used up. A call that begins later is not blamed for the rest. */
     public void halfTime() {
-        ranAtHalfTime = true;
+        callRanAtHalfTime = true;
     }
 
-    /** Called when the turn's CPU time is used up. */
     public void timeUp() {
-        wasPaused |= PausableSteps.isPaused();
+        countingWasPaused |= PausableSteps.isPaused();
         timeIsUp = true;
         PausableSteps.setPaused(false);
     }
@@ -60,7 +61,7 @@ public final class LongCallLimiter {
         revisitedLoop = null;
         heapBytesMin = Long.MAX_VALUE;
         polls = 0;
-        ranAtHalfTime = false;
+        callRanAtHalfTime = false;
     }
 
     /** How many steps may pass before {@link #whyStopped} is asked again. */
@@ -77,8 +78,8 @@ public final class LongCallLimiter {
         int line = StepSite.lineOf(site);
         if (taken > budget || taken > stepsBeforeHeapCheck && fillsHeap()) {
             recordStop(loop, Math.max(stepsBeforeHeapCheck, taken / REDUCED_BUDGET_DIVISOR));
-        } else if (timeIsUp && ranAtHalfTime) {
-            recordStop(loop, (wasPaused ? budget : taken) / REDUCED_BUDGET_DIVISOR);
+        } else if (timeIsUp && callRanAtHalfTime) {
+            recordStop(loop, (countingWasPaused ? budget : taken) / REDUCED_BUDGET_DIVISOR);
         } else if (!timeIsUp) {
             // A traced run may be in a new process, and must not wait for a long timeout again.
             boolean isLong = taken > reducedBudgets.getOrDefault(loop, budget)

@@ -18,7 +18,6 @@ public record Observations(Optional<String> forbiddenCall, boolean usedOrder, Li
 
     private static final int LINES_MAX = 3;
 
-    /** Throws the {@link ForbiddenCall}, if there was one. */
     public void requireAllowed() {
         if (forbiddenCall.isPresent()) {
             throw new ForbiddenCall(forbiddenCall.get());

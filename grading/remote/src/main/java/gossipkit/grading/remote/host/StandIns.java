@@ -51,11 +51,11 @@ public final class StandIns {
 
     private StandIns() {}
 
+    /** With {@code addsHashCode}, a class that would inherit Object's {@code hashCode()} gets a repeatable one. */
     static ClassVisitor usedIn(ClassVisitor next, boolean addsHashCode) {
         return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, RENAMED)), addsHashCode);
     }
 
-    /** Inserts the stand-ins into a class file. */
     public static byte[] usedIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
         new ClassReader(classFile).accept(usedIn(writer, true), 0);
@@ -82,7 +82,7 @@ public final class StandIns {
         return SUBCLASSES.getOrDefault(type, type);
     }
 
-    /** Writes a call's replacement, in at most {@link BlockingCallGuard#STACK} more slots; empty if the call stays. */
+    /** Code to replace a call, using up to {@link BlockingCallGuard#STACK} more stack slots; empty if it stays. */
     static Optional<Consumer<MethodVisitor>> of(
             int opcode, String owner, String name, String type, boolean ofInterface) {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);

@@ -1,8 +1,8 @@
 package gossipkit.grading.remote.host;
 
 /**
- * Packs the place of a step into an int: a hash of the method, then the label of the loop, then its first line. The
- * label tells loops on one line apart. At the entry of a method, label and line are 0.
+ * Packs the place of a step into an int: a hash of the method, the number of the loop's bytecode label, and the loop's
+ * first line. The label tells loops on one line apart. At the entry of a method, label and line are 0.
  */
 final class StepSite {
 
@@ -13,12 +13,12 @@ final class StepSite {
     private StepSite() {}
 
     /** Ignores the package, so that moving a class does not change its sites. */
-    static int ofMethod(String owner, String name, int number) {
-        return (owner.substring(owner.lastIndexOf('/') + 1) + name + number).hashCode() << LOOP_BITS;
+    static int ofMethod(String owner, String name, int indexInClass) {
+        return (owner.substring(owner.lastIndexOf('/') + 1) + name + indexInClass).hashCode() << LOOP_BITS;
     }
 
-    static int ofLoop(int method, int label, int line) {
-        return method | label % (1 << LABEL_BITS) << LINE_BITS | line;
+    static int ofLoop(int entrySite, int label, int line) {
+        return entrySite | label % (1 << LABEL_BITS) << LINE_BITS | line;
     }
 
     static int methodOf(int site) {

@@ -4,7 +4,6 @@ package gossipkit.grading.remote.host;
 public interface SubmissionScope {
     boolean isOfSubmission(String className);
 
-    /** Remembers that the submission has reached forbidden code. */
     void reachedForbidden(String message);
 
     /** Whether a test has started threads, which could wake up a call that blocks. */

@@ -44,7 +44,7 @@ public final class ThrownCopy {
         this.anyApiType = anyApiType;
     }
 
-    /** Encodes an exception. {@code anyApiType} is any one of the API types. */
+    /** Encodes an exception. {@code anyApiType} is any one of the API types: its package identifies the others. */
     public static byte[] write(Throwable thrown, Class<?> anyApiType) throws Throwable {
         List<Throwable> causes = Stream.iterate(thrown.getCause(), Exception.class::isInstance, Throwable::getCause)
                 .limit(CAUSES_MAX + 1)
@@ -59,7 +59,7 @@ public final class ThrownCopy {
         return to.bytesSince(start);
     }
 
-    /** Decodes an exception, or throws if the bytes are none. It makes only objects of the API types and the JDK. */
+    /** Decodes an exception, or throws if the bytes are invalid. It makes only API and JDK objects. */
     public static Throwable read(byte[] bytes, Class<?> anyApiType) throws IOException {
         try {
             return new ThrownCopy(anyApiType).readChain(new Decoder(bytes), CAUSES_MAX);

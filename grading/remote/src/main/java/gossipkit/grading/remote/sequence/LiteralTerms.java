@@ -43,7 +43,6 @@ public final class LiteralTerms {
         return value instanceof Enum || PARSERS.containsKey(value.getClass().getName());
     }
 
-    /** The term of a number, character, string, boolean, time or enum constant. */
     public static Term of(Object value) {
         return value instanceof Enum<?> constant
                 ? new Term(Term.Kind.LITERAL, constant.getDeclaringClass().getName(), constant.name(), List.of())

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** Looks up by reflection the classes, methods and fields that a {@link Term} names, in one implementation. */
+/** Looks up the classes and Java members (not servers) that a {@link Term} names, in one implementation. */
 public final class MemberLookup {
 
     private static final List<Class<?>> PRIMITIVES = List.of(

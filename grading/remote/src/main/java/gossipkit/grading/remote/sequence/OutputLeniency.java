@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** A difference in standard output that a suggested test ignores. Several apply in the order of their declaration. */
+/** A difference in standard output that a generated test ignores. Several apply in the order of their declaration. */
 public enum OutputLeniency {
     TRAILING_BLANKS("(?m)[ \\t]+$", ""),
     LINE_BREAKS("\\n", ""),

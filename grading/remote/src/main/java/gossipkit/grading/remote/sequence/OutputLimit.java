@@ -4,7 +4,7 @@ import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Steps;
 import java.io.OutputStream;
 
-/** Stops a call of a played sequence that prints too much. A printing loop would take seconds to use up its steps. */
+/** Stops a call of a {@link Sequence} that prints too much. A printing loop would take seconds to use up its steps. */
 public final class OutputLimit extends OutputStream {
 
     private long bytesLeft = Long.MAX_VALUE;

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares the result of a played call with the expected {@link Term}, as a suggested test's assertions would. */
+/** Compares a call's result with the expected {@link Term}, as a test generated from its {@link Sequence} would. */
 public final class ResultMatcher {
 
     private static final int DOUBLE_DIGITS = 6;
@@ -43,6 +43,7 @@ public final class ResultMatcher {
                     case SET -> actual instanceof Set;
                     case BAG -> actual instanceof Collection;
                     case LITERAL -> LiteralTerms.isLiteral(actual);
+                    // Void.class is the result of a void method.
                     default -> actual != Void.class;
                 };
     }
@@ -91,7 +92,7 @@ public final class ResultMatcher {
         return same;
     }
 
-    /** Compares the size, and looks up the elements that {@code equals} can compare. The others only count. */
+    /** Compares the size, and looks up the elements that {@code equals} can compare. Others are only counted. */
     private boolean matchInAnyOrder(Term expected, Collection<?> actual) throws ReflectiveOperationException {
         Term exact =
                 expected.with(expected.parts().stream().filter(Term::isExact).toList());

@@ -18,22 +18,22 @@ public final class SequencePlayer {
     private final TermEvaluator evaluator;
     private final PlaySettings settings;
     private final Printed output;
-    private final Function<Object, String> text;
+    private final Function<Object, String> valueText;
 
-    /** The outcome of a call. {@code thrown} is null if the call returned. */
+    /** The outcome of a call. {@code thrown} is null if it returned; {@code result} is Void.class if it has none. */
     private record Effect(Object result, Throwable thrown, String printed, List<Object> arguments) {}
 
-    /** @param text writes a value for a report */
+    /** @param valueText writes a value for a report */
     public SequencePlayer(
             MemberLookup members,
-            boolean otherOrder,
+            boolean reversesOrder,
             PlaySettings settings,
             Printed output,
-            Function<Object, String> text) {
-        this.evaluator = new TermEvaluator(members, otherOrder);
+            Function<Object, String> valueText) {
+        this.evaluator = new TermEvaluator(members, reversesOrder);
         this.settings = settings;
         this.output = output;
-        this.text = text;
+        this.valueText = valueText;
     }
 
     private Effect play(Statement statement) throws ReflectiveOperationException {
@@ -104,18 +104,18 @@ public final class SequencePlayer {
             return new SequenceComparison(
                     same ? Result.SAME : Result.DIFFERENT,
                     expected.id(),
-                    same && !describe ? "" : text(expected, effect));
+                    same && !describe ? "" : effectText(expected, effect));
         } catch (InvocationTargetException inOperand) {
             Result result = isExpected(expected, inOperand.getCause()) ? Result.SAME : Result.DIFFERENT;
             return new SequenceComparison(
                     result,
                     expected.id(),
-                    "throws " + text.apply(inOperand.getCause().getClass()));
+                    "throws " + valueText.apply(inOperand.getCause().getClass()));
         } catch (ReflectiveOperationException missing) {
             return new SequenceComparison(Result.UNKNOWN, expected.id(), "has other declarations");
         } catch (RuntimeException | Error inAssertion) {
             return new SequenceComparison(
-                    Result.DIFFERENT, expected.id(), "throws " + text.apply(inAssertion.getClass()));
+                    Result.DIFFERENT, expected.id(), "throws " + valueText.apply(inAssertion.getClass()));
         }
     }
 
@@ -146,9 +146,9 @@ public final class SequencePlayer {
     }
 
     /** Describes a call's effect for a report, such as {@code returns 3, and prints "x"}. */
-    private String text(Statement expected, Effect effect) {
+    private String effectText(Statement expected, Effect effect) {
         if (effect.thrown() != null) {
-            return "throws " + text.apply(effect.thrown().getClass());
+            return "throws " + valueText.apply(effect.thrown().getClass());
         }
         StringJoiner all = new StringJoiner(", and ").setEmptyValue("throws nothing");
         if (effect.result() instanceof Integer sign
@@ -156,15 +156,15 @@ public final class SequencePlayer {
                 && expected.call().isComparison()) {
             all.add(sign < 0 ? "returns a negative number" : "returns a positive number");
         } else if (effect.result() != Void.class && expected.call().kind() != Kind.NEW) {
-            all.add("returns " + text.apply(effect.result()));
+            all.add("returns " + valueText.apply(effect.result()));
         }
         if (expected.printed().kind() != Kind.ANY) {
-            all.add("prints " + text.apply(normalised(effect.printed())));
+            all.add("prints " + valueText.apply(normalised(effect.printed())));
         }
         for (int index = 0; index < expected.arguments().size(); index++) {
             if (expected.arguments().get(index).kind() != Kind.ANY) {
                 all.add("leaves argument " + (index + 1) + " as "
-                        + text.apply(effect.arguments().get(index)));
+                        + valueText.apply(effect.arguments().get(index)));
             }
         }
         return all.toString();

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Records traced calls as one {@link Sequence} for each case: a test, or one of its rows or tries. An argument that
+ * Records a test's calls as one {@link Sequence} for each case: a test, or one of its rows or tries. An argument that
  * cannot be written as a Java expression is recorded by its class alone.
  */
 public final class SequenceRecorder {
@@ -27,11 +27,11 @@ public final class SequenceRecorder {
     private static final Term OPTIONAL_GET =
             Term.of(Kind.CALL, "java.util.Optional").withText("get()Ljava/lang/Object;");
 
-    private final Map<Object, Term> expressions = new IdentityHashMap<>();
+    private final Map<Object, Term> termsByObject = new IdentityHashMap<>();
     private final Map<Integer, SortedMap<Integer, Statement>> caseOfStatement = new HashMap<>();
     private final Map<Object, Integer> caseCountByTest = new HashMap<>();
     private final List<Sequence> sequences = new ArrayList<>();
-    private final Set<Term> membersOfCase = new HashSet<>();
+    private final Set<Term> methodsOfCase = new HashSet<>();
     private SortedMap<Integer, Statement> statements = new TreeMap<>();
     private int charsOfCase;
 
@@ -40,16 +40,16 @@ public final class SequenceRecorder {
      * {@code target} is the object, or the class for a constructor or a static method.
      */
     public synchronized Optional<Term> begin(Object target, String method, String descriptor, Object[] arguments) {
-        Term member = target instanceof Class<?> owner
+        Term callee = target instanceof Class<?> owner
                 ? Term.of(method.equals("<init>") ? Kind.NEW : Kind.STATIC_CALL, owner.getName())
                 : Term.of(Kind.CALL, target.getClass().getName());
-        Term call = member.withText(method + descriptor);
-        if (!membersOfCase.add(call) && (statements.size() >= CALLS_OF_CASE_MAX || charsOfCase >= CHARS_OF_CASE_MAX)) {
+        Term call = callee.withText(method + descriptor);
+        if (!methodsOfCase.add(call) && (statements.size() >= CALLS_OF_CASE_MAX || charsOfCase >= CHARS_OF_CASE_MAX)) {
             return Optional.empty();
         }
         return Optional.of(call.with(
                 Stream.concat(Stream.of(target).filter(any -> call.hasTarget()), Stream.of(arguments))
-                        .map(value -> new TermReader(expressions::get, List.of()).read(value))
+                        .map(value -> new TermReader(termsByObject::get, List.of()).read(value))
                         .toList()));
     }
 
@@ -57,13 +57,13 @@ public final class SequenceRecorder {
     public synchronized void returned(Term call, Object result) {
         Term variable = Term.variable(
                 add(call, Term.ANY), result == null ? "" : result.getClass().getName());
-        if (TermReader.isOfExercise(result)) {
-            expressions.putIfAbsent(result, variable);
+        if (TermReader.isOfSubmission(result)) {
+            termsByObject.putIfAbsent(result, variable);
         } else if (result instanceof Optional<?> optional) {
-            optional.ifPresent(content -> expressions.putIfAbsent(content, OPTIONAL_GET.with(List.of(variable))));
+            optional.ifPresent(content -> termsByObject.putIfAbsent(content, OPTIONAL_GET.with(List.of(variable))));
         } else if (result instanceof List<?> list && call.text().endsWith("List;")) {
             for (int index = 0; index < Math.min(list.size(), ELEMENTS_MAX); index++) {
-                expressions.putIfAbsent(list.get(index), LIST_GET.with(List.of(variable, LiteralTerms.of(index))));
+                termsByObject.putIfAbsent(list.get(index), LIST_GET.with(List.of(variable, LiteralTerms.of(index))));
             }
         }
     }
@@ -93,7 +93,7 @@ public final class SequenceRecorder {
             sequences.add(new Sequence(List.copyOf(statements.values())));
         }
         statements = new TreeMap<>();
-        membersOfCase.clear();
+        methodsOfCase.clear();
         charsOfCase = 0;
     }
 

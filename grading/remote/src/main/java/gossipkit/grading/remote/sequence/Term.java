@@ -7,7 +7,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * An expression or a result in a recorded call {@link Sequence}, as a tree that needs none of the lab's classes.
+ * An expression or a result in a recorded call {@link Sequence}, as a tree that needs none of the lab's classes. A
+ * member here is a constructor, a method or a field.
  *
  * @param type the binary name of a value's class, of an array's elements, or of a member's owner
  * @param text a literal's value, a variable's number, or a member's name with its descriptor
@@ -47,7 +48,6 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
         return new Term(kind, type, "", List.of());
     }
 
-    /** The result of the statement with that id. */
     public static Term variable(int id, String type) {
         return new Term(Kind.VARIABLE, type, Integer.toString(id), List.of());
     }
@@ -57,8 +57,8 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
         return Integer.parseInt(text);
     }
 
-    public Term with(List<Term> others) {
-        return new Term(kind, type, text, List.copyOf(others));
+    public Term with(List<Term> newParts) {
+        return new Term(kind, type, text, List.copyOf(newParts));
     }
 
     public Term withText(String other) {
@@ -130,7 +130,6 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
         return with(List.of());
     }
 
-    /** The name of this call's member. */
     public String name() {
         return text.substring(0, text.indexOf('('));
     }

@@ -53,7 +53,7 @@ final class TermReader {
         this.constructors = constructors;
     }
 
-    static boolean isOfExercise(Object value) {
+    static boolean isOfSubmission(Object value) {
         return value != null
                 && value.getClass().getClassLoader() instanceof SubmissionScope scope
                 && scope.isOfSubmission(value.getClass().getName());
@@ -73,7 +73,7 @@ final class TermReader {
         } else if (value.getClass().isArray()) {
             return Term.of(Kind.ARRAY, value.getClass().getComponentType().getName())
                     .with(readAll(elementsOf(value).stream()));
-        } else if (isOfExercise(value)) {
+        } else if (isOfSubmission(value)) {
             return Optional.ofNullable(expressionOf.apply(value)).orElseGet(() -> constructed(value));
         } else if (value instanceof Collection<?> elements) {
             Kind kind = value instanceof List ? Kind.LIST : value instanceof Set ? Kind.SET : Kind.BAG;
@@ -88,7 +88,6 @@ final class TermReader {
         return opaque(value);
     }
 
-    /** A view of an array of any type. */
     static List<Object> elementsOf(Object array) {
         return new AbstractList<>() {
             @Override

@@ -10,13 +10,13 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
     /**
      * The further limits of a run that awards points. A mutant needs none, since the first stop kills it.
      *
-     * @param task tests with the same value share what is known about endless loops
-     * @param stepsOfFreeHeap after this many steps, a call is stopped if its data is about to fill the heap
+     * @param task a key: tests with the same key share what is known about endless loops
+     * @param stepsOfFreeHeap a call is stopped if its data is about to fill the heap, but only after this many steps
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param rows how many rows earn points of their own, or 0 if all must pass
      * @param timed whether a timeout covers the test or a part of it; if so, other tests cannot use up its limits
      * @param timeoutMillis the timeout of the whole test method, or 0
-     * @param untimedSteps the limit of a call that no timeout covers
+     * @param untimedSteps the step limit of a call that no timeout covers
      * @param slowdown how many times slower than plain Java this process may be
      */
     public record Grading(
@@ -43,7 +43,6 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
         return grading.filter(Grading::timed).isPresent();
     }
 
-    /** How many rows earn points of their own, or 0 if all must pass. */
     public int rows() {
         return grading.map(Grading::rows).orElse(0);
     }

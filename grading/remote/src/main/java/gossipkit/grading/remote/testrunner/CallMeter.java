@@ -24,7 +24,6 @@ public final class CallMeter {
     public static final String TOO_SLOW = "the calls of this test together took longer than its timeout allows";
 
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
-
     private static final Duration TIMEOUT_MAX = Duration.ofMinutes(10);
     private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
 
@@ -38,7 +37,9 @@ public final class CallMeter {
     private long callsOfCaseMax;
     private volatile TimedScope scope;
     private volatile String testLine = "";
-    private volatile Throwable stop;
+
+    /** Thrown before each further call of the test; null while the test may go on. */
+    private volatile Throwable halt;
 
     /** Fails the test without halting it, so that it can clean up for the next one. */
     private volatile Throwable failure;
@@ -54,7 +55,7 @@ public final class CallMeter {
 
     /** Makes this the current meter, even after {@link #end}. If rows earn points, also clears an exceeded limit. */
     void resume() {
-        stop = stop == testOver || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
+        halt = halt == testOver || limits.isByRow() && halt instanceof EndlessCall ? null : halt;
         scope = null;
         PausableSteps.setPaused(false);
         Steps.begin(untimedSteps());
@@ -108,8 +109,8 @@ public final class CallMeter {
             chargeLastCall();
             scope = next;
             // Each switch discards compiled code, so a pause lasts through the lambdas inside a timed method.
-            PausableSteps.setPaused(PausableSteps.isPaused() && next != null && stop == null);
-            if (stop == null) {
+            PausableSteps.setPaused(PausableSteps.isPaused() && next != null && halt == null);
+            if (halt == null) {
                 Steps.limit(next == null ? untimedSteps() : next.stepsOfCall());
             }
         }
@@ -119,7 +120,7 @@ public final class CallMeter {
     static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission) {
         CallMeter meter = current;
         synchronized (meter) {
-            Optional<TimedScope> running = Optional.ofNullable(meter.scope).filter(any -> meter.stop == null);
+            Optional<TimedScope> running = Optional.ofNullable(meter.scope).filter(any -> meter.halt == null);
             running.ifPresent(timed -> {
                 timed.sample(cpuNanos.getAsLong(), isInSubmission.getAsBoolean());
                 if (Steps.spent() == null
@@ -137,14 +138,14 @@ public final class CallMeter {
         CallMeter meter = current;
         meter.trace.testContinues();
         meter.chargeLastCall();
-        if (meter.stop != null) {
+        if (meter.halt != null) {
             PausableSteps.setPaused(false);
-            throw AsItIs.thrown(meter.stop);
+            throw AsItIs.thrown(meter.halt);
         }
         meter.testLine = line;
     }
 
-    /** The submission calls this before it throws. A starter's TODO must not pass for an exception that a test expects. */
+    /** The submission calls this before it throws. A starter's TODO must not count as an expected exception. */
     public static void beforeThrow(Throwable thrown) {
         CallTrace.threw(thrown, null);
         if (StarterTodo.is(thrown)) {
@@ -165,9 +166,9 @@ public final class CallMeter {
     static void stop(Throwable reason) {
         if (!(reason instanceof EndlessCall || reason instanceof ForbiddenCall)) {
             current.failure = current.stopped().orElse(reason);
-        } else if (current.stop == null
-                || reason instanceof ForbiddenCall && !(current.stop instanceof ForbiddenCall)) {
-            current.stop = reason;
+        } else if (current.halt == null
+                || reason instanceof ForbiddenCall && !(current.halt instanceof ForbiddenCall)) {
+            current.halt = reason;
         }
     }
 
@@ -178,7 +179,7 @@ public final class CallMeter {
     }
 
     private void chargeLastCall() {
-        if (stop != null) {
+        if (halt != null) {
             return;
         }
         if (Steps.spent() != null) {
@@ -199,7 +200,7 @@ public final class CallMeter {
         }
     }
 
-    /** Returns whether the call has reached the submission at all. */
+    /** Adds a call's steps to the totals. Returns whether the call has reached the submission at all. */
     private boolean addSteps(long taken) {
         if (taken > 0) {
             steps += taken;
@@ -215,12 +216,12 @@ public final class CallMeter {
         return testLine;
     }
 
-    /** Why the run was stopped, if it was. */
+    /** Why the run was halted or must fail, if so. A forbidden call outranks any other reason. */
     Optional<Throwable> stopped() {
-        if (failure != null && !(stop instanceof ForbiddenCall)) {
+        if (failure != null && !(halt instanceof ForbiddenCall)) {
             return Optional.of(failure);
         }
-        return Optional.ofNullable(stop == null ? Steps.spent() : stop);
+        return Optional.ofNullable(halt == null ? Steps.spent() : halt);
     }
 
     /** Whether this run is still the latest. If it hangs, a later run begins without waiting for it. */

@@ -60,8 +60,9 @@ public final class CallTrace {
      * Called on entry to a method of the submission. Returns the handle to pass on at its exit; null in a nested call.
      *
      * @param target the object, or the class for a constructor or a static method
+     * @param visible whether a test could name the method: it is not private, synthetic or a static initialiser
      */
-    public static Object enter(Object target, String method, String descriptor, Object[] arguments, boolean callable) {
+    public static Object enter(Object target, String method, String descriptor, Object[] arguments, boolean visible) {
         CallTrace trace = CallMeter.currentTrace();
         trace.values.refuseCallback();
         if (trace.running.containsKey(Thread.currentThread())) {
@@ -69,7 +70,7 @@ public final class CallTrace {
         }
         Call call = new Call();
         call.isConstructor = method.equals("<init>");
-        boolean shown = callable && !isCalledByLibrary(method);
+        boolean shown = visible && !isCalledByLibrary(method);
         if (shown) {
             trace.begin(call, target, method, arguments);
         }
@@ -181,7 +182,7 @@ public final class CallTrace {
         callsBeforeCase = calls;
     }
 
-    /** Ends a try that fails with a smaller sample than those before it. */
+    /** Ends a try that fails with smaller inputs while jqwik shrinks. Its trace replaces the one that was kept. */
     synchronized void endSmallerCase() {
         failed = false;
         endCase(true);

@@ -6,7 +6,6 @@ import java.util.Optional;
 /**
  * The result of a {@link CheckRequest}. Its texts may come from the submission.
  *
- * @param printed what the test and the submission have printed
  * @param probes the coverage of the run, as the bytes of a bit set
  */
 public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed, byte[] probes, Trace trace) {
@@ -45,7 +44,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
      *
      * @param file the file of the submission that threw, or empty
      * @param exception the simple name of what the submission threw
-     * @param copy the failure as {@code ThrownCopy} writes it, if it names a rule or a guarantee
+     * @param copy the exception as {@code ThrownCopy} encodes it; present only if it names a rule or a guarantee
      * @param difference where the texts differ, if the test has compared two
      */
     public record Ending(

@@ -7,7 +7,7 @@ import java.util.Optional;
  * check may have several turns, since JUnit 4 runs all methods for one row, then for the next.
  *
  * @param index the check's place in the list of requests
- * @param answer present when the check has ended; empty when a turn begins
+ * @param answer present when the check has ended; a message with neither this nor a slow call begins a turn
  * @param slowCall present during a long turn: the call in which it has spent the most time
  */
 public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<SlowCall> slowCall) {
@@ -18,7 +18,7 @@ public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<Sl
     /** A call with the line that it runs, and the test's line. Each is empty if the stack has no such frame. */
     public record SlowCall(String call, String testPlace) {
 
-        /** Signals an expired timeout. The test may still meet it in a process with the optimising compiler. */
+        /** Not a call, but the signal that a timeout has expired. The grader may retry with the optimising JIT. */
         public static final SlowCall OVERDUE = new SlowCall("", "its timeout");
     }
 }

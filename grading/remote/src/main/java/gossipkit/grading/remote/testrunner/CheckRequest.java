@@ -13,7 +13,6 @@ public record CheckRequest(
         return new CheckRequest(test, seed, shrinkTries, limits, resources, false);
     }
 
-    /** This request, but a long call is stopped before its data fills the heap. */
     public CheckRequest guardingHeap() {
         return new CheckRequest(test, seed, shrinkTries, limits.guardingHeap(), resources, traced);
     }

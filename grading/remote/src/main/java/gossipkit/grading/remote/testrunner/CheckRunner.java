@@ -127,7 +127,7 @@ public final class CheckRunner {
         return turns.current().request();
     }
 
-    /** Replaces {@code Subject.seed} in tests: the seed of the grade stays out of the submission's process. */
+    /** Replaces {@code Subject.seed} in tests with the request's seed, so the grade's seed never gets here. */
     public static long seed() {
         return current.request().seed();
     }
@@ -157,6 +157,7 @@ public final class CheckRunner {
         public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
             CheckRunner runner = current;
             if (runner.triesSinceFailure > runner.request().shrinkTries()) {
+                // Shrinking has used up its tries. Passing all further ones unrun ends it.
                 return TryExecutionResult.satisfied();
             }
             CallMeter.nextCase();

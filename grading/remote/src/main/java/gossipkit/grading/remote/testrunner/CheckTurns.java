@@ -25,19 +25,19 @@ import org.junit.platform.launcher.TestPlan;
 final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final List<RunningCheck> checks;
     private final Printed printed;
-    private final SlowCallWatch progress;
+    private final SlowCallWatch watch;
 
     /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
     private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
 
     private final Set<RunningCheck> discovered = new HashSet<>();
-    private final Set<UniqueId> unfinished = new HashSet<>();
+    private final Set<UniqueId> unfinishedIds = new HashSet<>();
     private volatile RunningCheck current;
 
-    CheckTurns(List<RunningCheck> checks, Printed printed, SlowCallWatch progress) {
+    CheckTurns(List<RunningCheck> checks, Printed printed, SlowCallWatch watch) {
         this.checks = checks;
         this.printed = printed;
-        this.progress = progress;
+        this.watch = watch;
     }
 
     RunningCheck current() {
@@ -58,11 +58,11 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         } catch (Throwable uncaughtByJunit) {
             current.fail(uncaughtByJunit, "");
         }
-        if (!unfinished.isEmpty() || pending.containsValue(current)) {
+        if (!unfinishedIds.isEmpty() || pending.containsValue(current)) {
             current.skip();
         }
         endTurn();
-        answer();
+        sendAnswer();
     }
 
     @Override
@@ -81,13 +81,13 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
 
     @Override
     public void dynamicTestRegistered(TestIdentifier row) {
-        // The calls so far have made the arguments of all rows.
+        // The calls so far only made the arguments of the rows, so they belong to no row's trace.
         current.meter().trace().endCase(false);
     }
 
     @Override
     public void executionStarted(TestIdentifier test) {
-        unfinished.add(test.getUniqueIdObject());
+        unfinishedIds.add(test.getUniqueIdObject());
         switchTurnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
         if (test.isTest() && current.hasEndedTimedRow()) {
             // Under JUnit, each row has the whole timeout.
@@ -105,11 +105,11 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         UniqueId id = test.getUniqueIdObject();
-        if (unfinished.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
+        if (unfinishedIds.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
             current.skip();
         }
         deliverResult(test, check -> check.finished(test, result));
-        unfinished.remove(id);
+        unfinishedIds.remove(id);
         if (test.isTest() && current.needsNewTurn()) {
             endTurn();
             begin(current);
@@ -143,7 +143,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         if (next != current) {
             endTurn();
             if (!pending.containsValue(current)) {
-                answer();
+                sendAnswer();
             }
             begin(next);
         }
@@ -157,12 +157,12 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     private void announce(RunningCheck next) {
-        progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
+        watch.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
     }
 
     private void limitTime() {
         CheckRequest request = current.request();
-        request.limits().grading().ifPresent(limits -> progress.limitTurn(limits, request.traced()));
+        request.limits().grading().ifPresent(limits -> watch.limitTurn(limits, request.traced()));
     }
 
     private void endTurn() {
@@ -172,9 +172,9 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         current.endTurn(printed.takeRecent());
     }
 
-    private void answer() {
+    private void sendAnswer() {
         if (discovered.contains(current)) {
-            progress.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
+            watch.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
         }
     }
 }

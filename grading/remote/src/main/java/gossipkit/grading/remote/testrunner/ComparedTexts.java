@@ -13,7 +13,7 @@ import org.opentest4j.AssertionFailedError;
  * @param remark what the message says before it quotes the texts
  */
 record ComparedTexts(String remark, String expected, String found) {
-    /** Their messages shorten the texts. Named as strings, since only some labs have them. Truth extends one. */
+    /** JUnit 3 and 4 failures, whose messages shorten the texts. Only some labs have them. Truth extends one. */
     private static final Set<String> FAILURES_WITH_GETTERS =
             Set.of("org.junit.ComparisonFailure", "junit.framework.ComparisonFailure");
 

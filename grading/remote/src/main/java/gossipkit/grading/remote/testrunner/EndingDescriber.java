@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Turns the exception that ended a test into an {@link Ending}. It may run submitted code, so steps must count. */
+/** Describes a test's exception as an {@link Ending}, and the stack of a slow call for {@link SlowCallWatch}. */
 record EndingDescriber(TestLoader loader) {
     private static final int CAUSES_MAX = 20;
     /** The kit's replacements for the JDK, except its hash tables, which pass most calls on and are not slower. */
@@ -26,6 +26,8 @@ record EndingDescriber(TestLoader loader) {
     private static final int CHARS_MAX = 20_000;
 
     /**
+     * Call this only under a step limit, since it may run submitted code.
+     *
      * @param lastLine the test's last call, for a failure whose stack trace does not show the test
      * @param testCase the name of the row, or empty
      * @param sample the arguments of a property

@@ -35,16 +35,16 @@ public final class EqualsGuard extends ClassVisitor {
         super(Opcodes.ASM9, next);
     }
 
-    /** Called before {@code own.equals(other)}. Returns the other object if the answer must be false, and else null. */
-    public static Object unequal(Object own, Object other) {
+    /** Called before {@code receiver.equals(other)}. Returns {@code other} if the answer must be false, else null. */
+    public static Object unequal(Object receiver, Object other) {
         try {
-            return other == null || !hasEqualityOfJdk(other) || isEqual(own, other) ? null : other;
+            return other == null || !hasEqualityOfJdk(other) || isEqual(receiver, other) ? null : other;
         } catch (RuntimeException cannotShowItsElements) {
             return other;
         }
     }
 
-    /** Called with the result of {@code equals}, which it returns, and with that of {@link #unequal}. */
+    /** Returns the result of {@code equals}, but fails the test if it is true and {@link #unequal} was not null. */
     public static boolean confirm(boolean claimed, Object unequal) {
         if (claimed && unequal != null) {
             AssertionError forged = new AssertionError("equals is true for an object that is not equal");
@@ -63,10 +63,10 @@ public final class EqualsGuard extends ClassVisitor {
         return type.getModule().isNamed() || JDK_EQUALITY_TYPES.stream().anyMatch(value -> value.isInstance(other));
     }
 
-    private static boolean isEqual(Object own, Object other) {
-        if (own instanceof Map<?, ?> map && other instanceof Map) {
+    private static boolean isEqual(Object receiver, Object other) {
+        if (receiver instanceof Map<?, ?> map && other instanceof Map) {
             return other.equals(new HashMap<>(map));
-        } else if (own instanceof Iterable<?> elements && other instanceof Collection<?> expected) {
+        } else if (receiver instanceof Iterable<?> elements && other instanceof Collection<?> expected) {
             List<Object> copy = new ArrayList<>();
             Iterator<?> each = elements.iterator();
             while (copy.size() <= expected.size() && each.hasNext()) {
@@ -76,7 +76,7 @@ public final class EqualsGuard extends ClassVisitor {
                     ? copy.size() == expected.size() && expected.equals(new HashSet<>(copy))
                     : new ArrayList<>(expected).equals(copy);
         }
-        return other.equals(own);
+        return other.equals(receiver);
     }
 
     @Override

@@ -12,8 +12,8 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Finds and selects tests of JUnit 3 and 4. Their engine has no id for all rows of a method, and to list the rows it
- * would call the class under test. This class matches by name, since JUnit 4 is usually not on the class path.
+ * Finds and selects tests of JUnit 3 and 4. Their engine has no id for all rows of a method, and listing the rows would
+ * run the class under test. So the kit makes its own ids. It matches by name, since JUnit 4 is usually absent.
  */
 final class Junit4Tests {
 

@@ -83,7 +83,7 @@ public final class LibraryGuards {
         return member;
     }
 
-    /** JUnit is about to read rows from that resource or file. The grader has renamed the files it found. */
+    /** JUnit is about to read rows from that resource or file. Files handed in have {@link DataFileClass} names. */
     public static String rows(String name) {
         if (!(Thread.currentThread().getContextClassLoader() instanceof TestLoader tests
                 && name.startsWith("/")

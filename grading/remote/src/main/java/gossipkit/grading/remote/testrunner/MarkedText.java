@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** One text of a failed comparison, with a mark where it first differs. Only the marked part shows its white space. */
+/** One text of a failed comparison, with a mark where it first differs. Only white space in the mark is escaped. */
 record MarkedText(String text, int start, int end) {
     /** With its margins, a line fits a terminal of 80 columns. */
     private static final int COLUMNS_MAX = 52;
@@ -55,8 +55,7 @@ record MarkedText(String text, int start, int end) {
         return text.lastIndexOf('\n', start - 1) + 1;
     }
 
-    /** Names the first character that differs. */
-    String character() {
+    String differingCharacter() {
         if (start == text.length()) {
             return "the end of the text";
         }

@@ -70,6 +70,7 @@ final class RunningCheck {
     /** Called when the check's test, one of its rows or the class around it has ended. */
     void finished(TestIdentifier test, TestExecutionResult result) {
         CallMeter.endMethod();
+        // Row ids end in "#1" under Jupiter, and in "method[0]" under JUnit 4.
         boolean isRow = test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
         meter.trace()
                 .endCase(result.getStatus() == TestExecutionResult.Status.FAILED

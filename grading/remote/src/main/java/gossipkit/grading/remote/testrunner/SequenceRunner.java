@@ -31,10 +31,10 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Plays sequences on one implementation of an imported lab, under the limits of a test. */
+/** Plays lists of call {@link Sequence}s on one implementation of an imported lab, under the limits of a test. */
 final class SequenceRunner {
 
-    /** Each variation starts this much later, which changes every field of the date. */
+    /** The clock of each sequence in a list starts this much later, which changes every field of the date. */
     private static final Duration CLOCK_SHIFT = Duration.parse("P101DT7H11M13.017S");
 
     private static final int CLOCK_SHIFTS = 199;
@@ -83,7 +83,7 @@ final class SequenceRunner {
         Coverage.beginCall();
         for (Statement statement : sequence.statements()) {
             Optional<Statement> answer = player.observe(statement);
-            // How many steps fill the stack differs between runs, and must not steer the search.
+            // How many steps fill the stack differs between runs, and must not steer the search for new tests.
             boolean endless =
                     meter.stopped().isPresent() || answer.map(Statement::result).equals(Optional.of(OVERFLOW));
             steps += endless ? stepsMax : Steps.renew();
@@ -106,7 +106,7 @@ final class SequenceRunner {
             Steps.end();
             comparisons.add(comparison);
             if (comparison.result() == Result.STOPPED) {
-                // The call may have left a class half initialised.
+                // The call may have left a class half initialised. Null makes the next player load them anew.
                 members = hasStaticState ? null : members;
                 break;
             }
@@ -135,18 +135,18 @@ final class SequenceRunner {
         return last;
     }
 
-    /** Resets the simulated JVM. Each variation has its own seed and date, and odd ones reverse the order of sets. */
-    private SequencePlayer newPlayer(PlaySettings settings, int variation) {
-        boolean otherOrder = variation % 2 == 1;
+    /** Resets the simulated JVM. The sequence's list position sets the seed and date; an odd one reverses sets. */
+    private SequencePlayer newPlayer(PlaySettings settings, int position) {
+        boolean reversed = position % 2 == 1;
         subject.resetLocale();
-        RepeatableJdk.reset(variation, CLOCK_SHIFT.multipliedBy(variation % CLOCK_SHIFTS));
+        RepeatableJdk.reset(position, CLOCK_SHIFT.multipliedBy(position % CLOCK_SHIFTS));
         CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
-        new MemberJvm(otherOrder, () -> {}).enterAllThreads();
+        new MemberJvm(reversed, () -> {}).enterAllThreads();
         if (members == null || settings.alone() && hasStaticState) {
             members = new MemberLookup(new TestLoader(Map.of(), subject, Optional.empty()));
         }
         readsInput = false;
         meter = CallMeter.begin(new CallLimits(settings.steps(), Long.MAX_VALUE));
-        return new SequencePlayer(members, otherOrder, settings, output, value -> new ValueText().of(value, true));
+        return new SequencePlayer(members, reversed, settings, output, value -> new ValueText().of(value, true));
     }
 }

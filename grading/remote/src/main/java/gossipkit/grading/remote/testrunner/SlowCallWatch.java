@@ -57,7 +57,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         listener.accept(progress);
     }
 
-    /** Applies the limits of a grade to the turn that has just begun. */
+    /** Applies CPU limits to the turn (see {@link CheckTurns}) that has just begun. Otherwise a turn has none. */
     synchronized void limitTurn(CallLimits.Grading limits, boolean traced) {
         periods = 0;
         pastHalfTime = false;

@@ -40,7 +40,7 @@ public record TestName(String engine, List<String> classes, String method, Strin
         TestEngines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
     }
 
-    /** Whether one engine finds both tests in one class. */
+    /** Whether both tests have the same engine and the same outermost class. */
     public boolean isBeside(TestName other) {
         return engine.equals(other.engine) && classes.get(0).equals(other.classes.get(0));
     }

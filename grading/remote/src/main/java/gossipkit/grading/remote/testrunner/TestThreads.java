@@ -24,7 +24,6 @@ final class TestThreads {
 
     /** Waits until no other thread of the test is runnable, or until the limit has passed. */
     static void awaitIdle(Duration limit) {
-
         long start = System.nanoTime();
         boolean busy = !others().isEmpty();
         while (busy && System.nanoTime() - start < limit.toNanos()) {

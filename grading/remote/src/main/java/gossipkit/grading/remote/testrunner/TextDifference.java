@@ -47,7 +47,7 @@ public record TextDifference(String remark, String summary, String excerpts) {
         }
         return Optional.of(new TextDifference(
                 ValueText.cut(texts.remark().strip(), REMARK_CHARS_MAX),
-                wanted.place() + ": expected " + wanted.character() + " but was " + got.character(),
+                wanted.place() + ": expected " + wanted.differingCharacter() + " but was " + got.differingCharacter(),
                 "expected:" + wanted.excerpt() + "\nbut was:" + got.excerpt()));
     }
 }

@@ -12,7 +12,7 @@ final class TimedScope {
     /** The sandbox can be slower than plain Java, and CPU time varies with the load. Neither may cost a point. */
     private static final int TIMEOUT_FACTOR = 5;
 
-    /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may already have done both. */
+    /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may have done both. */
     private static final long WARM_UP_MILLIS = 1_000;
 
     /** No call gets this far, because counting pauses long before. */

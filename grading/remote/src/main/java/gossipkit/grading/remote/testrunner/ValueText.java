@@ -32,7 +32,7 @@ final class ValueText {
     private static final int PARTS_MAX = 200;
     private static final int ELEMENTS_MAX = 30;
     private static final int NAMES_MAX = 1_000;
-    private static final Pattern ADDRESS = Pattern.compile("([A-Z][\\w$]*;?)@[0-9a-f]{5,8}\\b");
+    private static final Pattern IDENTITY_HASH = Pattern.compile("([A-Z][\\w$]*;?)@[0-9a-f]{5,8}\\b");
     private static final Pattern PLAIN_VALUE =
             Pattern.compile("java\\.(time\\.\\w+|lang\\.Boolean|util\\.(UUID|BitSet|Optional\\w+))");
     private static final List<Class<?>> ORDERED = List.of(
@@ -56,7 +56,7 @@ final class ValueText {
         }
     }
 
-    /** Throws if formatting a value has called the submission, as a JDK view of the submission's collection does. */
+    /** Throws while this thread formats a value: a JDK view of a submission's collection may call the submission. */
     void refuseCallback() {
         if (formattingThread == Thread.currentThread()) {
             throw new IllegalStateException("reading a value must not run the submission");
@@ -156,7 +156,7 @@ final class ValueText {
                         || loader.isOfSubmission(value.getClass().getName()));
     }
 
-    /** The kit's stand-ins count as classes of the JDK. */
+    /** The kit's replacements for classes of the JDK count as classes of the JDK. */
     private static boolean isOfJdk(Object value) {
         return value instanceof Path
                 || Stream.of("java.", "gossipkit.grading.", "gossipkit.tests.purity.")
@@ -176,7 +176,7 @@ final class ValueText {
     }
 
     private static String quoted(String text, String quote) {
-        String stable = ADDRESS.matcher(cut(text, CHARS_MAX * 4)).replaceAll("$1@...");
+        String stable = IDENTITY_HASH.matcher(cut(text, CHARS_MAX * 4)).replaceAll("$1@...");
         return quote
                 + stable.replace("\\", "\\\\")
                         .replace(quote, "\\" + quote)

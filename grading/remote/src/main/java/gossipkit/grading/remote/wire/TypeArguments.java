@@ -10,12 +10,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Resolves the type variables of a type's supertypes: {@code T} is {@code String} in a {@code Stack<String>}. */
+/** Resolves the type variables of a type's interfaces: {@code T} is {@code String} in a {@code Stack<String>}. */
 final class TypeArguments {
 
     private final Map<Type, Type> argumentByVariable = new HashMap<>();
 
-    /** A generic class with its arguments. */
     private record Applied(Class<?> raw, List<Type> arguments) implements ParameterizedType {
 
         @Override

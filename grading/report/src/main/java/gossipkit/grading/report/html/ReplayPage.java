@@ -43,7 +43,7 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
         return page.withStyle("failure.css").withScript("replay.js");
     }
 
-    /** The result of the run, in a few words. */
+    /** Whether the check passed in this run, in a few words. This is not a grade's {@code Verdict}. */
     public String verdict() {
         if (check.passed() && oldToken) {
             return NOTHING;

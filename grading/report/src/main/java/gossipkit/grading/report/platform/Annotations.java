@@ -58,6 +58,7 @@ public final class Annotations {
         return line(check.id(), thrown.or(() -> guess), reason + (guess.isPresent() ? "\nThis line is a guess." : ""));
     }
 
+    /** One command for GitHub Actions, with its line end. */
     private String line(String title, Optional<Place> place, String message) {
         return (report.passed() ? "::warning " : "::error ")
                 + place.map(this::location).orElse("") + "title=" + escapeProperty(report.lab() + ": " + title) + "::"

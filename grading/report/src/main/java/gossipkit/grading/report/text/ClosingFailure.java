@@ -16,7 +16,7 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
 
     private static final int DIAGRAM_ROWS_MAX = 16;
 
-    /** @param moreRows the rows that follow the failure, beside those that always do */
+    /** @param moreRows how many rows follow the failure, besides those for which {@link #ROWS_MAX} leaves room */
     String text(CheckReport check, int moreRows) {
         int columns = paint.columns();
         FailureText failure = new FailureText(paint, subject, hintSteps);
@@ -28,20 +28,20 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
         lines.addAll(SuspectsText.lines(check.suspects(), hintSteps, columns));
         lines.add(failure.head(check));
 
-        List<String> advice = new ArrayList<>();
+        List<String> hintAndReplay = new ArrayList<>();
         List<String> hints = check.hints(hintSteps);
         if (!hints.isEmpty()) {
-            advice.addAll(Labelled.lines(
+            hintAndReplay.addAll(Labelled.lines(
                     hintSteps == 1 ? "hint" : "hint " + hints.size(), hints.get(hints.size() - 1), columns));
         }
-        advice.addAll(failure.replay(check));
+        hintAndReplay.addAll(failure.replay(check));
         int room = ROWS_MAX
                 - moreRows
-                - advice.stream()
+                - hintAndReplay.stream()
                         .mapToInt(line -> (line.length() - 1) / columns + 1)
                         .sum();
         check.message().ifPresent(message -> lines.addAll(fitToRows(message, room)));
-        lines.addAll(advice);
+        lines.addAll(hintAndReplay);
         return String.join("\n", lines) + "\n";
     }
 

@@ -29,7 +29,6 @@ public final class FilesText {
         return lines;
     }
 
-    /** The graded file, with the others that were compiled. */
     public static String graded(FileSelection files) {
         List<String> helpers = files.helpers();
         if (helpers.isEmpty()) {

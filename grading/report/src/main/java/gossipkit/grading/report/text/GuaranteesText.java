@@ -23,7 +23,7 @@ public final class GuaranteesText {
         this.failures = failures;
     }
 
-    /** Says which tasks the guarantees' runs need; empty unless some guarantee has extra runs with later tasks. */
+    /** Says which tasks the guarantees' runs need; empty unless some have extra runs with tasks that no pass needs. */
     public static String scope(Lab lab) {
         return lab.guarantees().stream()
                         .allMatch(guarantee -> guarantee.laterTasks().isEmpty())

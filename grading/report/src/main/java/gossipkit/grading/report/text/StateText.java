@@ -52,6 +52,7 @@ final class StateText {
         return line.toString().stripTrailing();
     }
 
+    /** The first cell of an entry is what the member holds, and the second is what it should hold. */
     private static List<String> sentences(StateTable table) {
         List<String> lines = new ArrayList<>(table.headings().subList(0, 1));
         for (StateTable.Entry entry : table.entries()) {

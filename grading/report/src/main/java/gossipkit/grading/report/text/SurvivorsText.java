@@ -32,7 +32,6 @@ public final class SurvivorsText {
         return count(mutations, NOT_RUN) < mutations.size();
     }
 
-    /** Whether the tests run any of those mutations without killing it. */
     public static boolean hasSurvivors(List<Entry> mutations) {
         return count(mutations, SURVIVED) > 0;
     }

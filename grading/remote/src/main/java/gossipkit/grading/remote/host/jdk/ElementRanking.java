@@ -21,7 +21,7 @@ final class ElementRanking {
     /** An element is ranked anew if this many of its neighbours in the table were removed. */
     private static final int LOOKAHEAD = 8;
 
-    private static final int REMOVED = -1;
+    private static final int ABSENT = -1;
 
     /** The elements in the table's own order. */
     private final Object[] elements;
@@ -41,15 +41,16 @@ final class ElementRanking {
     ElementRanking(Object[] elements, ToIntFunction<Object> rank, ElementRanking previous) {
         this.elements = elements;
         this.keys = new long[elements.length];
-        ElementRanking earlier = elements.length < REUSED_SIZE_MIN ? NONE : previous;
-        int[] movedTo = new int[earlier.elements.length];
-        Arrays.fill(movedTo, REMOVED);
+        ElementRanking reusable = elements.length < REUSED_SIZE_MIN ? NONE : previous;
+        int[] movedTo = new int[reusable.elements.length];
+        Arrays.fill(movedTo, ABSENT);
+        // Keys of new elements fill the array from its end, and reused keys from its start.
         int firstNew = keys.length;
         int cursor = 0;
         boolean allByIdentity = true;
         for (int index = 0; index < elements.length; index++) {
-            int found = earlier.find(elements[index], cursor);
-            if (found == REMOVED) {
+            int found = reusable.find(elements[index], cursor);
+            if (found == ABSENT) {
                 keys[--firstNew] = key(rank.applyAsInt(elements[index]), index);
                 allByIdentity = allByIdentity && RepeatableHashes.kindOf(elements[index]) == HashKind.IDENTITY;
             } else {
@@ -59,8 +60,8 @@ final class ElementRanking {
         }
         this.hasFixedRanks = allByIdentity;
         int reused = 0;
-        for (long key : earlier.keys) {
-            if (movedTo[indexIn(key)] != REMOVED) {
+        for (long key : reusable.keys) {
+            if (movedTo[indexIn(key)] != ABSENT) {
                 keys[reused++] = key(rankIn(key), movedTo[indexIn(key)]);
             }
         }
@@ -75,7 +76,7 @@ final class ElementRanking {
                 return index;
             }
         }
-        return REMOVED;
+        return ABSENT;
     }
 
     /** Only ranks from identity hash codes can be reused: they never change, and cost the submission no steps. */

@@ -19,7 +19,7 @@ enum HashKind {
     IDENTITY,
     /** A path: its hash code holds the identity of its file system. */
     PATH,
-    /** The JDK combines the hash codes of the record's components. */
+    /** A record whose generated hash code combines its components, some of which may have identity hash codes. */
     RECORD,
     /** The JDK combines the hash codes of the elements. */
     CONTAINER;
@@ -52,7 +52,6 @@ enum HashKind {
         return KINDS.get(type);
     }
 
-    /** The components of a record of the kind {@link #RECORD}. */
     static List<Object> components(Object object) {
         List<Object> components = new ArrayList<>();
         try {
@@ -77,7 +76,8 @@ enum HashKind {
         if (Path.class.isAssignableFrom(type)) {
             return PATH;
         }
-        if (declaring.getModule().isNamed()) {
+        boolean isOfJdk = declaring.getModule().isNamed();
+        if (isOfJdk) {
             return CONTAINERS.stream().anyMatch(container -> container.isAssignableFrom(type)) ? CONTAINER : VALUE;
         }
         // The hashCode() that javac writes for a record is final. The class is not, if tests may mock it.

@@ -55,7 +55,7 @@ public final class MemberJvm {
         return loggers;
     }
 
-    /** A new identity number, which is positive. Every member gets the same sequence of numbers. */
+    /** A new identity number: a positive stand-in for an identity hash code. Each member gets the same series. */
     synchronized int nextIdentity() {
         return Math.max(1, scramble(++identitiesIssued) >>> 1);
     }
@@ -89,7 +89,7 @@ public final class MemberJvm {
         return ordered;
     }
 
-    /** Both orders sort by the same hash codes, so that one is exactly the reverse of the other. */
+    /** Sorts by unflipped hash codes in both orders, so that one is exactly the reverse of the other. */
     ElementRanking ranking(Collection<?> elements, ToIntFunction<Object> hash) {
         boolean wasSorting = sorting;
         sorting = true;

@@ -79,7 +79,7 @@ public final class RepeatableHashes {
         return stored != 0 ? stored : MemberJvm.current().nextIdentity();
     }
 
-    /** The hash code of the object with that {@link #number}. */
+    /** The hash code for an identity {@link #number}. Called by the {@code hashCode()} that the kit adds to a class. */
     public static int ofNumber(int number) {
         return MemberJvm.current().hashOf(number);
     }
@@ -104,8 +104,8 @@ public final class RepeatableHashes {
     }
 
     /**
-     * Called for each new key of a hash table. The key gets its identity number now, since insertions have a fixed
-     * order. Returns whether the table's own order would depend on the JVM.
+     * Called for each new key of a hash table. Hashing gives the key its identity number now, since insertions have a
+     * fixed order. Returns whether the table's own order would depend on the JVM.
      */
     static boolean register(Object key) {
         boolean byIdentity = dependsOnIdentity(key);

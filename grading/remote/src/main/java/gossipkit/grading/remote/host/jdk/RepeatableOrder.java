@@ -51,16 +51,16 @@ public final class RepeatableOrder {
     private static Object withRepeatableOrder(Object result) {
         boolean immutable = result != null && result.getClass().getName().startsWith(IMMUTABLE_CLASS_PREFIX);
         if (result instanceof Set<?> set) {
-            return immutable ? of(set) : jvmOrders(set, HashSet.class, set) ? new OrderedHashSet<>(set) : set;
+            return immutable ? of(set) : isUnstable(set, HashSet.class, set) ? new OrderedHashSet<>(set) : set;
         }
         if (result instanceof Map<?, ?> map) {
-            return immutable ? of(map) : jvmOrders(map, HashMap.class, map.keySet()) ? new OrderedHashMap<>(map) : map;
+            return immutable ? of(map) : isUnstable(map, HashMap.class, map.keySet()) ? new OrderedHashMap<>(map) : map;
         }
         return result;
     }
 
     /** Whether the table is exactly of that JDK type, and its order depends on identity hash codes. */
-    private static boolean jvmOrders(Object table, Class<?> type, Set<?> keys) {
+    private static boolean isUnstable(Object table, Class<?> type, Set<?> keys) {
         return table.getClass() == type && RepeatableHashes.anyDependsOnIdentity(keys);
     }
 }
