@@ -21,6 +21,7 @@ public final class Minimiser<T> {
 
     /** Gives the simpler forms of a step: from the step itself, or else from its {@link Script}. */
     private final Function<T, Simplifiable<T>> forms;
+
     private final Predicate<List<T>> fails;
     private final BooleanSupplier exhausted;
     private final Set<List<T>> tried = new HashSet<>();

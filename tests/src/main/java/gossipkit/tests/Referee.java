@@ -29,6 +29,7 @@ public final class Referee {
 
     /** The tasks whose findings fail the check; null if {@link #rules} decides instead. */
     private final IntPredicate tasks;
+
     private final Set<String> rules;
     private final int inspectionInterval;
     private final Set<Integer> blamed = new HashSet<>();

@@ -26,6 +26,7 @@ public final class RunState {
     private Run lastRun;
     /** The state to show if the run {@link #offeredIn} fails, or null. See {@link Holdings#offer}. */
     private Supplier<Holdings> offer;
+
     private Run offeredIn;
     private Crash lastCrash;
     private String lastCallReturningNull;

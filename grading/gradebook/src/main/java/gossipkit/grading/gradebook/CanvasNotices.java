@@ -47,7 +47,8 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                 .map(cell -> CellNumbers.parse(cell).map(BigDecimal::stripTrailingZeros))
                 .distinct()
                 .count();
-        if (distinctMarks < 2 || group.stream().allMatch(member -> uploadOf(member).isEmpty())) {
+        if (distinctMarks < 2
+                || group.stream().allMatch(member -> uploadOf(member).isEmpty())) {
             return Optional.empty();
         }
         return notice(

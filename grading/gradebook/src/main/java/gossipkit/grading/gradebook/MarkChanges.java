@@ -114,7 +114,8 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         }
         if (adjusted) {
             causes.add("lateness, --adjust and the course's rules add: "
-                    + old.markMinusScore().orElseThrow() + " -> " + now.markMinusScore().orElseThrow());
+                    + old.markMinusScore().orElseThrow() + " -> "
+                    + now.markMinusScore().orElseThrow());
         }
         return causes;
     }

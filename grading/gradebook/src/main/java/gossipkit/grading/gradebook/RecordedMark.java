@@ -55,6 +55,7 @@ public record RecordedMark(
 
     Optional<BigDecimal> markMinusScore() {
         return CellNumbers.parse(mark)
-                .flatMap(points -> CellNumbers.parse(MarkFactor.SCORE.valueIn(this)).map(points::subtract));
+                .flatMap(points ->
+                        CellNumbers.parse(MarkFactor.SCORE.valueIn(this)).map(points::subtract));
     }
 }

@@ -91,9 +91,11 @@ public final class IncrementalMatrix {
         private final FailureRecord cache;
         /** The course's own checks for this mutant, which the committed record omits. */
         private final List<CheckInfo> unrecorded;
+
         private MutantFailures failuresSoFar = MutantFailures.NONE;
         /** Also selects the work left: only the unrecorded checks if RECORD_AND_NOW, or else a whole grade. */
         private ResultOrigin origin = ResultOrigin.NOW;
+
         private boolean complete;
 
         Row(KnownMutant mutant, long seed, FailureRecord cache) {

@@ -43,6 +43,7 @@ final class NewsQueue {
 
         /** Whether it was sent where no rule required it, which shows that it was in the member's queue. */
         private boolean sentByChoice;
+
         private Optional<ShortTick> passedOver = Optional.empty();
 
         Entry(MemberUpdate claim, int fullCallsBefore) {

@@ -103,7 +103,8 @@ public final class OldLinking implements Rerun {
 
     /** Gives the stub the submission's fields. javac inlines constants, so a test would see the reference's values. */
     private static void copyFields(CompiledSubject subject, ClassNode stub) {
-        List<FieldNode> submittedFields = fields(stub.name, subject, new HashSet<>()).toList();
+        List<FieldNode> submittedFields =
+                fields(stub.name, subject, new HashSet<>()).toList();
         List<FieldNode> kept = new ArrayList<>();
         for (FieldNode wanted : stub.fields) {
             submittedFields.stream()

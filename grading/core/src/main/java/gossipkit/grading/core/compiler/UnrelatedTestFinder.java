@@ -79,7 +79,8 @@ final class UnrelatedTestFinder {
                 mentioningLabClasses.add(code);
             }
             namesLeadingTo(code, fields)
-                    .forEach(name -> reachedBy.computeIfAbsent(name, first -> new ArrayList<>())
+                    .forEach(name -> reachedBy
+                            .computeIfAbsent(name, first -> new ArrayList<>())
                             .add(code));
         }
     }

@@ -111,7 +111,8 @@ final class CallRecorder {
         Function<Taken, Moment> moments = run instanceof TracedRun traced
                 ? momentsIn(traced)
                 : call -> call.moment().get();
-        boolean timeIsInCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
+        boolean timeIsInCalls =
+                !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
         List<RecordedCall> calls = new ArrayList<>();
         for (Taken call : endedCalls) {
             if (call.run() == identity(run) && (timeIsInCalls || call.number() > 0)) {

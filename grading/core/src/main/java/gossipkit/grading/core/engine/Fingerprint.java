@@ -44,7 +44,8 @@ public final class Fingerprint {
     /** The fingerprint of a lab: two kits with the same one give a submission the same grade for the same seed. */
     public static String of(Lab lab) {
         Sha256 hash = new Sha256()
-                .addPart(sourceHash(lab, /* keySuffix= */ "", /* withHiddenOfCourse= */ true) + lab.java().suffix())
+                .addPart(sourceHash(lab, /* keySuffix= */ "", /* withHiddenOfCourse= */ true)
+                        + lab.java().suffix())
                 .addPart(hash(Labs.card(lab.id()), PROSE));
         // The marking is hashed only if the course has changed that of lab.yaml.
         if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {

@@ -28,9 +28,9 @@ public final class PrintedOutput implements AutoCloseable {
         this(() -> true);
     }
 
-    /** Drops what the checks print. The tests of an imported lab print in the subject's process, so all of that stays. */
+    /** Drops what the checks print. Keeps everything if the checks run in the subject's process. */
     public PrintedOutput(Lab lab) {
-        this(() -> lab.isImported() || GuardedObject.isInCall());
+        this(() -> RunKind.of(lab).runsBesideSubject() || GuardedObject.isInCall());
     }
 
     private PrintedOutput(BooleanSupplier isOfSubject) {

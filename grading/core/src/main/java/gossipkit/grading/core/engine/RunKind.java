@@ -40,6 +40,11 @@ public interface RunKind {
         return false;
     }
 
+    /** Whether the tests run in the subject's process, where their output cannot be told from the subject's. */
+    default boolean runsBesideSubject() {
+        return false;
+    }
+
     /** Whether a replay of the run can add details, such as the members' states. */
     default boolean canShowMore(CheckResult result) {
         return !result.calls().isEmpty();

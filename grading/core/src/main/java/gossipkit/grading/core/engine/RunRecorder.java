@@ -42,6 +42,7 @@ public final class RunRecorder implements AutoCloseable {
     private final int firstCallWithState;
     /** Stands in for the run if the check logs none of its own. */
     private CallStory calls = new CallStory();
+
     private long rehearsals = Subject.rehearsals();
 
     /** The text that one call printed. It names its run, since a check may begin several and only the last is shown. */

@@ -175,7 +175,9 @@ public final class TestFailure {
                 .collect(Collectors.joining(", "));
         Diagnosis asRuleViolation = Diagnosis.of(relevant, check);
         if (asRuleViolation.failure().rule().isPresent()) {
-            return where.isEmpty() ? asRuleViolation : asRuleViolation.withNote(text("", where).strip());
+            return where.isEmpty()
+                    ? asRuleViolation
+                    : asRuleViolation.withNote(text("", where).strip());
         }
         Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(relevant), where));
         return new Diagnosis(

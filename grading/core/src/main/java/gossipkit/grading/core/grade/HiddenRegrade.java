@@ -112,8 +112,9 @@ public final class HiddenRegrade {
                 .forEach(check -> byId.put(check.id(), check));
         oldReport.allItems().forEach(task -> task.dropped().forEach(check -> byId.put(check.id(), check)));
         List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
-        List<ItemReport> bonus =
-                oldReport.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
+        List<ItemReport> bonus = oldReport.bonusItems().isEmpty()
+                ? List.of()
+                : scored(grader.lab().bonusItems(), byId);
         return oldReport.with(base, bonus).with(base, printed);
     }
 

@@ -66,6 +66,11 @@ public final class ImportedRun implements RunKind {
     }
 
     @Override
+    public boolean runsBesideSubject() {
+        return true;
+    }
+
+    @Override
     public boolean canShowMore(CheckResult result) {
         return result.run().isPresent();
     }

@@ -71,7 +71,9 @@ public enum JdkSimulation {
     public List<String> types() {
         Stream<Class<?>> fileTypes =
                 this == FILES ? Stream.of(MemoryFile.class, SeekableFile.class, MemoryTempDir.class) : Stream.empty();
-        return Stream.concat(simulations.stream(), fileTypes).map(Class::getName).toList();
+        return Stream.concat(simulations.stream(), fileTypes)
+                .map(Class::getName)
+                .toList();
     }
 
     /** Extends the gate to allow the JDK types that these simulations need. */

@@ -48,6 +48,7 @@ public final class TestRunner {
     private final List<UngradedCode> leftOut;
     /** The names of tests that never use the lab's classes, and the places of code that only they use. */
     private final Set<String> unrelated;
+
     private final List<String> remarks;
     private final Set<Implementation> confirmed = new HashSet<>();
 

@@ -326,7 +326,8 @@ public final class HandInTracker {
                 .orElse(Duration.ZERO);
         return statusOf(learner)
                 .delay()
-                .map(delay -> backdating.isZero() ? delay : delay.minus(backdating).truncatedTo(ChronoUnit.MINUTES));
+                .map(delay ->
+                        backdating.isZero() ? delay : delay.minus(backdating).truncatedTo(ChronoUnit.MINUTES));
     }
 
     /** A download that flags some submissions as late thereby says that the others are not. */

@@ -17,6 +17,7 @@ final class SpreadsheetDate {
     private static final Pattern DATE = Pattern.compile(
             "(?<first>\\d{1,4}|\\p{L}+)(?:st|nd|rd|th)?(?<sign>[-/. ]) ?(?:de )?"
                     + "(?<second>\\d\\d?|\\p{L}+)(?:st|nd|rd|th)?[-/., ] ?(?:de )?(?<third>\\d{1,4}),?(?: at)?(?<time> .*)?");
+
     private static final int YEAR_DIGITS = 4;
     private static final int CENTURY = 2000;
     private static final int MONTHS = 12;
@@ -24,8 +25,8 @@ final class SpreadsheetDate {
     private SpreadsheetDate() {}
 
     static Deadline parse(String cell, Function<String, UsageError> errorFor) {
-        Matcher date =
-                DATE.matcher(LEADING_WEEKDAY.matcher(cell.replaceAll("\\h+", " ")).replaceFirst(""));
+        Matcher date = DATE.matcher(
+                LEADING_WEEKDAY.matcher(cell.replaceAll("\\h+", " ")).replaceFirst(""));
         return Deadline.parse(
                 date.matches() ? isoDayOf(date, errorFor) + Objects.toString(date.group("time"), "") : cell, errorFor);
     }

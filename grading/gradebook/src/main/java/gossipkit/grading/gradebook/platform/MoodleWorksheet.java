@@ -102,8 +102,9 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
             throw new UsageError(table.source() + " has no column Maximum grade or Scale: grade this assignment in"
                     + " points, or with a scale of two items");
         }
-        List<InputRow> rows =
-                table.rows().stream().filter(row -> !row.cell(maxIndex).isEmpty()).toList();
+        List<InputRow> rows = table.rows().stream()
+                .filter(row -> !row.cell(maxIndex).isEmpty())
+                .toList();
         InputRow first = rows.isEmpty() ? table.rows().get(0) : rows.get(0);
         BigDecimal maximum = MarkColumn.maximumIn(first, maxIndex);
         for (InputRow row : rows) {

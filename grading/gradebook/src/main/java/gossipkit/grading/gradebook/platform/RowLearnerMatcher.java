@@ -105,7 +105,10 @@ public final class RowLearnerMatcher {
             return row.wrong(ids.get(0), cause);
         }
         return row.wrong(
-                groupColumn >= 0 ? groupColumn : name >= 0 ? name : columns.idColumns().get(0), cause);
+                groupColumn >= 0
+                        ? groupColumn
+                        : name >= 0 ? name : columns.idColumns().get(0),
+                cause);
     }
 
     /** The learners on whom the row's name and all its known ids agree. A row with neither names a team. */

@@ -81,9 +81,11 @@ final class ArgumentDomain {
         texts.forEach(text -> characterClassPairs.addAll(pairsOf(text)));
         examples.stream().filter(Term::isContainer).forEach(one -> noveltiesInExamples.addAll(noveltyOfElements(one)));
 
-        Set<String> keywords =
-                constants.strings().stream().flatMap(StringTokens::lowerCaseWords).collect(Collectors.toSet());
-        List<String> words = texts.stream().flatMap(StringTokens::lowerCaseWords).toList();
+        Set<String> keywords = constants.strings().stream()
+                .flatMap(StringTokens::lowerCaseWords)
+                .collect(Collectors.toSet());
+        List<String> words =
+                texts.stream().flatMap(StringTokens::lowerCaseWords).toList();
         if (words.stream().filter(keywords::contains).count() * 2 > words.size()) {
             vocabulary.addAll(keywords);
             vocabulary.addAll(words);

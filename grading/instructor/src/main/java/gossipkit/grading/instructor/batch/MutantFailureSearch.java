@@ -66,8 +66,9 @@ public final class MutantFailureSearch {
             List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> beforeGrading) {
         List<KnownMutant> mutantsToGrade = committedRecord.missing(mutants);
         announceGrading(mutantsToGrade, beforeGrading);
-        List<KnownMutant> recorded =
-                mutants.stream().filter(mutant -> !mutantsToGrade.contains(mutant)).toList();
+        List<KnownMutant> recorded = mutants.stream()
+                .filter(mutant -> !mutantsToGrade.contains(mutant))
+                .toList();
         List<CheckInfo> courseChecks = allChecks().stream()
                 .filter(check -> !FailureRecord.covers(check))
                 .toList();

@@ -5,6 +5,7 @@ import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.instructor.clones.CloneFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

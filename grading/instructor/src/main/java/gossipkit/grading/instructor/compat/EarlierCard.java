@@ -81,8 +81,8 @@ public final class EarlierCard {
     /** Removes from {@code own}, this kit's card, the correct solutions that the earlier card does not name. */
     public void narrow(ObjectNode own) {
         own.withArray(EXPECTED_PASS)
-                .removeIf(
-                        expected -> find(EXPECTED_PASS, expected.path(SUBJECT).asText()).isEmpty());
+                .removeIf(expected ->
+                        find(EXPECTED_PASS, expected.path(SUBJECT).asText()).isEmpty());
     }
 
     private Optional<JsonNode> find(String list, String subject) {

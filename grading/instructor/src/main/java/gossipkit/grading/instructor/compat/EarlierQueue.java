@@ -156,7 +156,8 @@ public final class EarlierQueue {
         long number = oldSeed.path("value").asLong();
         Seed seed = oldSeed.path("hidden").asBoolean()
                 ? NumberSeed.of(number)
-                : new Seed(number, Optional.ofNullable(oldSeed.path("fingerprint").textValue()));
+                : new Seed(
+                        number, Optional.ofNullable(oldSeed.path("fingerprint").textValue()));
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();

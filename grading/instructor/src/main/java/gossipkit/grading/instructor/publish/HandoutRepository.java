@@ -134,7 +134,8 @@ public final class HandoutRepository {
     private String findBase() {
         String lastKitCommit = git.run(
                 "rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");
-        if (lastKitCommit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
+        if (lastKitCommit.isEmpty()
+                && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
             throw refusal("it is a shallow clone. Run git fetch --unshallow there first");
         }
         return lastKitCommit.isEmpty() ? git.run("rev-list", "-1", "--max-parents=0", "HEAD") : lastKitCommit;

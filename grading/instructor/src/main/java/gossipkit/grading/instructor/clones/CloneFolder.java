@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.search.GradedCodeHasher;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Tells whether a submission is a git clone, and finds the folder of its repository. */
-final class CloneFolder {
+public final class CloneFolder {
 
     private CloneFolder() {}
 
@@ -22,7 +22,7 @@ final class CloneFolder {
      * Picks the lab's clone in a folder that holds only clones, such as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Among
      * several, picks the only clone named after the lab, or else the only clone with the lab's code.
      */
-    static Optional<Submission> inside(Submission one, String lab, GradedCodeHasher code) {
+    public static Optional<Submission> inside(Submission one, String lab, GradedCodeHasher code) {
         if (!isFolder(one) || isClone(one)) {
             return Optional.empty();
         }
@@ -49,12 +49,12 @@ final class CloneFolder {
         return found.stream().findFirst().filter(any -> found.size() == 1);
     }
 
-    static boolean isClone(Submission one) {
+    public static boolean isClone(Submission one) {
         return isFolder(one) && Files.exists(one.path().resolve(".git"), LinkOption.NOFOLLOW_LINKS) || isBare(one);
     }
 
     /** Whether the submission has no working tree, as after {@code --bare} or {@code --no-checkout}. */
-    static boolean isBare(Submission one) {
+    public static boolean isBare(Submission one) {
         Path git = gitFolderOf(one);
         return isFolder(one)
                 && Files.isRegularFile(git.resolve("HEAD"))

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;

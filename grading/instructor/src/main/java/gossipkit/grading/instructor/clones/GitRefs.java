@@ -1,7 +1,7 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +74,8 @@ final class GitRefs {
     /** Maps the ids of branch tips, fetched commits and former tips to a phrase that says where each is. */
     Map<String, String> places() throws IOException {
         Map<String, String> branches = new TreeMap<>();
-        PACKED_BRANCH.matcher(text(git.resolve("packed-refs")))
+        PACKED_BRANCH
+                .matcher(text(git.resolve("packed-refs")))
                 .results()
                 .forEach(line -> branches.put(line.group(2), line.group(1)));
         for (Path folder : List.of(git.resolve("refs/heads"), git.resolve("refs/remotes"))) {

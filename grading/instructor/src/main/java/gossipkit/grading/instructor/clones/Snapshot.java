@@ -1,8 +1,8 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

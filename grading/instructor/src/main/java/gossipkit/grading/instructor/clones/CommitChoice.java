@@ -1,9 +1,9 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.handin.HandInReceipt;
-import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDateTime;

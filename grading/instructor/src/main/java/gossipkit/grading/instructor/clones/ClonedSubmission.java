@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
@@ -8,16 +8,16 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.handin.HandInReceipt;
 import gossipkit.grading.gradebook.handin.HandInTracker;
-import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Reads a submission that is a git clone, for a batch. An unreadable repository affects only its own grade. */
-record ClonedSubmission(
+public record ClonedSubmission(
         Submission submission, CourseTerms course, GradedCodeHasher code, HandInTracker handIns, SharedCommits shared) {
 
     /** The files to grade: the latest, or those at the due time. Dating commits needs a deadline with a time zone. */
-    Submission read(boolean atDeadline) {
+    public Submission read(boolean atDeadline) {
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(submission))) {
             if (atDeadline && git.isShallow()) {
                 throw new UnusableException("is a shallow clone, without its history: run git fetch --unshallow in it");

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

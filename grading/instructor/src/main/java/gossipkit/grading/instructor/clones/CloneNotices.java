@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
@@ -6,7 +6,7 @@ import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.handin.OtherVersion;
 import gossipkit.grading.gradebook.platform.PlatformDate;
-import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

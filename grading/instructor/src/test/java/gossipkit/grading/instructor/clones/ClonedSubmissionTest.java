@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;

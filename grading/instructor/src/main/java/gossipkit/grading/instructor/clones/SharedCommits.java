@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.commons.io.function.IOFunction;
 
 /** Records which clones of a batch have each commit, to tell a learner's own commits from shared ones. */
-final class SharedCommits {
+public final class SharedCommits {
 
     /** Limits the commits stored per call of {@link #recordClone}, so that huge histories do not fill the memory. */
     private static final int COMMITS_MAX = 20_000;
@@ -19,7 +19,7 @@ final class SharedCommits {
     private final Map<String, Integer> checkoutsByCommit = new HashMap<>();
     private final Map<String, Set<String>> cloneNamesByCommit = new HashMap<>();
 
-    SharedCommits(List<Submission> submissions) {
+    public SharedCommits(List<Submission> submissions) {
         submissions.stream().filter(CloneFolder::isClone).forEach(clone -> {
             Set<Commit> checkedOut = historyOf(clone, git -> Set.of(git.head()));
             checkedOut.forEach(commit -> checkoutsByCommit.merge(commit.id().name(), 1, Integer::sum));
