@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import java.io.Reader;
 import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
@@ -55,14 +56,14 @@ public final class TerminalDisplay implements Display {
         // Left to itself, it would end this process on the spot, with the terminal as it is now.
         terminal.handle(Terminal.Signal.INT, signal -> listener.accept(new Event.Pressed(Key.QUIT)));
         terminal.handle(Terminal.Signal.WINCH, signal -> listener.accept(new Event.Resized()));
-        new DaemonThread("keys", () -> readKeys(listener)).start();
+        // The terminal may be closed before the thread starts, and then refuses to hand out its reader.
+        Reader keys = terminal.reader();
+        new DaemonThread("keys", () -> readKeys(keys, listener)).start();
     }
 
-    private void readKeys(Consumer<Event> listener) {
+    private static void readKeys(Reader keys, Consumer<Event> listener) {
         try {
-            for (int character = terminal.reader().read();
-                    character >= 0;
-                    character = terminal.reader().read()) {
+            for (int character = keys.read(); character >= 0; character = keys.read()) {
                 Key.of(character).map(Event.Pressed::new).ifPresent(listener);
             }
         } catch (IOException gone) {
