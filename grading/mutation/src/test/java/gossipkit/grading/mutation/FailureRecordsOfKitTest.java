@@ -1,5 +1,7 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -122,6 +124,10 @@ class FailureRecordsOfKitTest {
                             .isEqualTo(recorded));
             assertKilledAsDeclared(mutant, found);
             assertThat(Contradictions.in(report)).isEmpty();
+            Screens.assertExplained(report);
+            if (mutant.lab().equals(Labs.flagship())) {
+                Screens.assertLastRowsSuffice(report);
+            }
             assertThat(expectations.untrueIn(report, subject)).isEmpty();
         }
     }

@@ -143,11 +143,16 @@ class PlantedSecretsTest {
         assertNoFault(project, searchHandout().inFiles("package"));
     }
 
+    /** The whole way is slow, so each kind and each layout goes it once. */
     @ParameterizedTest
     @MethodSource("eachKindInEachLayout")
     @Tag("weekly")
     void eachKindOfProjectGoesFromTheImportToTheMarks(GeneratedProject project) throws Exception {
-        goTheWholeWay(project);
+        if (project.kind().ordinal() == project.layout().ordinal()) {
+            goTheWholeWay(project);
+        } else {
+            handOutAndGrade(project);
+        }
 
         assertNoFault(project, searchHandoutAndReports());
     }

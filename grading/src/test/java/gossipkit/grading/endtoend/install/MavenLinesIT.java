@@ -25,7 +25,6 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Runs the README's Maven lines in one clone. The tests that build the fewest modules come first. */
 @Tag("exhaustive")
-@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MavenLinesIT {
@@ -65,6 +64,7 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     @Order(1)
     void theStarterIsRedAtItsFirstTodoAndGreenOnceSolved() throws Exception {
         assertThat(run(RED, inReadme("-Pexercise")))
@@ -84,6 +84,7 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     @Order(2)
     void theSolutionIsGreenEvenIfTheStarterDoesNotCompile() throws Exception {
         Files.writeString(clone.resolve(STARTER).resolve("GossipProtocol.java"), "class GossipProtocol {");
@@ -107,6 +108,7 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     @Order(4)
     void oneCheckCanBeNamedButNotMisspelt() throws Exception {
         String line = inReadme("-Psolution") + " -Dtest=BootstrapChecks#";
@@ -116,18 +118,21 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     void aBuildThatWouldNotCheckTheStarterIsRefused() throws Exception {
         assertThat(run(RED, "mvn test -Pexercise -pl exercise")).contains("without -pl");
         assertThat(run(RED, "mvn test -Pexercise,solution")).contains("only one of");
     }
 
     @Test
+    @Tag("weekly")
     void theExerciseModuleNamesTheCommandThatTestsTheStarter() throws Exception {
         assertThat(run(GREEN, "mvn -pl exercise test"))
                 .contains("only the simulator and the API", inReadme("-Pexercise"));
     }
 
     @Test
+    @Tag("weekly")
     void aNamedTestRunsInAnyModuleAndAnUnknownNameFails() throws Exception {
         assertThat(run(GREEN, "mvn test -Dtest=BootstrapChecks")).contains("They tested the reference");
         assertThat(run(RED, "mvn test -Dtest=NoSuchTest")).contains("No tests matching pattern");
@@ -136,6 +141,7 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     void pitTakesItsOwnPropertiesAndEndsWithTheScoreAndThePage() throws Exception {
         Path reports = clone.resolve("solution/target/pit-reports");
 
@@ -151,6 +157,7 @@ class MavenLinesIT {
     }
 
     @Test
+    @Tag("weekly")
     void aBuildWithoutAnEditCompilesNoJavaFile() throws Exception {
         run(GREEN, "mvn package -DskipTests");
 

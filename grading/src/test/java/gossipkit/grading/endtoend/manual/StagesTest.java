@@ -1,5 +1,6 @@
 package gossipkit.grading.endtoend.manual;
 
+import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -117,7 +118,7 @@ class StagesTest {
                 .filteredOn(check -> check.outcome() == Outcome.FAILED)
                 .map(StagesTest::told)
                 .noneMatch(text -> text.contains("UnsupportedOperationException"));
-        LostPointsTest.assertExplained(report);
+        Screens.assertExplained(report);
         // Some tasks need no new code, and have full points early.
         items.stream()
                 .filter(task -> !task.isFull() && (report.passed() || !report.hasEnoughPoints()))

@@ -1,5 +1,6 @@
 package gossipkit.grading.endtoend.manual;
 
+import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -35,49 +36,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class TerminalReportTest {
 
-    private static final int COLUMNS = 80;
-    private static final int ROWS_ABOVE_PROMPT = 23;
     private static final Lab SWIM = Labs.of("swim");
     private static final CheckCatalogue CHECKS = CheckCatalogue.of(SWIM);
 
     private final Subjects subjects = new Subjects();
 
-    static Stream<String> mutants() {
-        return KnownMutants.of(SWIM, new Subjects().mutants().list()).stream().map(KnownMutant::argument);
-    }
-
-    @ParameterizedTest
-    @MethodSource("mutants")
-    @Tag("weekly")
-    void theLastRowsOfEachMutantAreEnoughToActOn(String mutant) throws Ungradable {
-        GradeReport report = grade(subjects.load(mutant));
-        List<String> labels = new ArrayList<>(List.of("    found ", "    hint ", "  Next: ", "  score "));
-        report.diagnosis().firstFailure().ifPresent(first -> {
-            first.rule().ifPresent(rule -> labels.addAll(List.of("    rule " + rule, "    expected ")));
-            first.first().replay().ifPresent(token -> labels.add("    replay "));
-        });
-
-        if (report.unmetGuarantees().stream().anyMatch(CheckReport::breaksGuarantee)) {
-            labels.add("roken guarantee: ");
-        }
-        LostPointsTest.assertExplained(report);
-        for (int hints : List.of(1, 3)) {
-            String screen = screen(report, hints);
-            List<String> rows =
-                    screen.replaceAll("(.{80})(?=.)", "$1\n").lines().toList();
-
-            assertThat(screen.lines())
-                    .allMatch(line -> line.length() <= COLUMNS || line.matches(".*kit replay \\S+ swim"));
-            assertThat(String.join("\n", rows.subList(rows.size() - ROWS_ABOVE_PROMPT, rows.size())))
-                    .contains(labels);
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {"mutant:no-indirect-probe", "mutant:unbounded-piggyback", "mutant:a-newcomer-shifts-the-turn"})
     void theLastRowsOfASampleAreEnoughToActOn(String mutant) throws Ungradable {
-        theLastRowsOfEachMutantAreEnoughToActOn(mutant);
+        GradeReport report = grade(subjects.load(mutant));
+
+        Screens.assertExplained(report);
+        Screens.assertLastRowsSuffice(report);
     }
 
     @Test
@@ -86,7 +57,7 @@ class TerminalReportTest {
                 new TreeMap<>(subjects.starter(SWIM).sources().files());
         files.compute(SWIM.exercise().file(), (name, text) -> text.replace("UnsupportedOperation", "IllegalState"));
 
-        assertThat(screen(grade(subjects.load(new SubjectSources("ada", SWIM, files))), 1))
+        assertThat(Screens.onTerminal(grade(subjects.load(new SubjectSources("ada", SWIM, files))), 1))
                 .contains("IllegalStateException")
                 .doesNotContain("bonus");
     }
@@ -97,10 +68,4 @@ class TerminalReportTest {
         }
     }
 
-    /** The screen of a local grade, whose replay commands have a check's id in place of a token. */
-    private static String screen(GradeReport report, int hints) {
-        Paint paint = Paint.PLAIN.within(COLUMNS);
-        GradeReport local = report.withEachCheck(CheckReport::replayedByName);
-        return LineWrap.exceptCommands(TextReport.onTerminal(local, paint, "swim", hints, CHECKS), paint);
-    }
 }

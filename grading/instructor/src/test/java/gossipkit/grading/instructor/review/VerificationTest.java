@@ -40,7 +40,10 @@ class VerificationTest {
 
     static void assertKeepsItsPromises(Lab lab) {
         KitFolder kit = KitFolder.find();
-        List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
+        // FailureRecordsOfKitTest grades all mutants. Only those for the classic mistakes are needed here.
+        List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list()).stream()
+                .filter(mutant -> mutant.origin().equals("sheet") || lab.classicMistakes().stream().anyMatch(mistake -> mistake.rule().id().equals(mutant.rule())))
+                .toList();
         Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), 1);
         List<Finding> findings = new ArrayList<>();
         verification.run(findings::add, what -> {});

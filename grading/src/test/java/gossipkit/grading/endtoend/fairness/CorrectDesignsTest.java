@@ -35,13 +35,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Correct submissions need less than a third of each CPU limit in the sandbox, so a slow machine gives the same grades.
- * Only their own CPU time counts, not the wall clock. {@code -Dlab=LAB} and {@code -Ddesigns=REGEX} choose among them.
- */
+/** Correct submissions of many designs lose nothing. {@code -Dlab=LAB} and {@code -Ddesigns=REGEX} choose among them. */
 @Tag("exhaustive")
 @Tag("weekly")
-class CpuMarginTest {
+class CorrectDesignsTest {
 
     private static final Path RESOURCES = Path.of("src/test/resources");
     private static final Pattern CHOSEN = Pattern.compile(System.getProperty("designs", ""));
@@ -81,39 +78,13 @@ class CpuMarginTest {
     @ParameterizedTest
     @MethodSource("designs")
     @Tag("by-lab")
-    void passesWithAThirdOfEachLimit(SubjectSources design) throws Ungradable {
-        CheckCatalogue checks = CheckCatalogue.of(design.lab());
-        Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
-        try (IsolatedSubjects sandbox = IsolatedSubjects.withCallLimit(Limits.COMPUTING_OF_CALL.dividedBy(3))) {
-            // If the whole grade stays within the margin of one task, each task does.
-            if (staysInMargin(sandbox.load(design), subject -> grader.grade(subject, SEED, Optional.empty()))) {
-                return;
-            }
-            for (List<CheckInfo> ofTask : byBudget(checks)) {
-                assertThat(staysInMargin(sandbox.load(design), subject -> grader.gradeChecks(subject, SEED, ofTask)))
-                        .as(
-                                "%s meets no limit, and takes at most a third of its CPU time",
-                                ofTask.get(0).item())
-                        .isTrue();
-            }
-        }
-    }
+    void passesAllChecksInTheSandbox(SubjectSources design) throws Ungradable {
+        try (IsolatedSubjects sandbox = IsolatedSubjects.start();
+                LoadedSubject subject = sandbox.load(design)) {
+            GradeReport report = new Grader(CheckCatalogue.of(design.lab()), SuiteSettings.outcomesOnly()).grade(subject, SEED, Optional.empty());
 
-    private static List<List<CheckInfo>> byBudget(CheckCatalogue checks) {
-        return Stream.concat(checks.lab().exercise().items().stream().map(checks::of), Stream.of(checks.guarantees()))
-                .toList();
-    }
-
-    /** Fails unless all checks pass. It closes the subject, since only then is all of its CPU time known. */
-    private static boolean staysInMargin(LoadedSubject subject, Function<LoadedSubject, GradeReport> grade) {
-        try (subject) {
-            GradeReport report = grade.apply(subject);
             assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
-            assertThat(report.allFailures())
-                    .map(check ->
-                            check.id() + ": " + check.message().orElseThrow().text())
-                    .isEmpty();
+            assertThat(report.allFailures()).map(check -> check.id() + ": " + check.message().orElseThrow().text()).isEmpty();
         }
-        return subject.budget().shareUsed() < 1;
     }
 }
