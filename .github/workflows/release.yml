@@ -5,22 +5,16 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
-  release:
+  tag:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 10
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # SameTermIT builds earlier releases from the history.
-          fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
       - name: Check that the tag names the version
         run: |
           version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
@@ -28,19 +22,32 @@ jobs:
             echo "The tag is $GITHUB_REF_NAME, but pom.xml has the version $version." >&2
             exit 1
           fi
-      - run: sudo .ci/prepare-runner
-      # This also writes the zip, and fails on stale records of failures.
-      - run: .ci/run
-        env:
-          GOSSIPKIT_AGENTS: required
-          GOSSIPKIT_BROWSER: required
-      - run: .ci/weekly
-        id: weekly
-      - uses: actions/upload-artifact@v6
-        if: ${{ failure() && steps.weekly.outcome == 'failure' }}
+
+  # This also fails on stale records of failures.
+  verify:
+    needs: tag
+    uses: ./.github/workflows/verify.yml
+
+  weekly:
+    needs: tag
+    uses: ./.github/workflows/weekly.yml
+
+  publish:
+    needs: [verify, weekly]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
         with:
-          name: weekly-logs-${{ github.run_attempt }}
-          path: target/weekly
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      # The same sources and JDK give the same zip as the one that was tested.
+      - run: mvn -B -ntp package -DskipTests
       - name: Attach the zip and its checksum
         working-directory: grading/target
         env:

@@ -4,8 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "43 3 * * 1"
+  workflow_call:
 
 permissions:
   contents: read
@@ -13,32 +12,24 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 100
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # SameTermIT builds earlier releases from the history.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - run: sudo .ci/prepare-runner
+      # The runner has no Wine, so this skips .ci/windows-walk. The job "laptop" uses the kit on Windows itself.
       - run: .ci/run
         env:
           GOSSIPKIT_AGENTS: required
           GOSSIPKIT_BROWSER: required
-      - run: .ci/weekly --fresh
-        if: ${{ !cancelled() && github.event_name == 'schedule' }}
-      - uses: actions/upload-artifact@v6
-        if: ${{ failure() && github.event_name == 'schedule' }}
-        with:
-          name: weekly-logs
-          path: target/weekly
 
-  # Lint, Wine and the long tests run only on JDK 17.
+  # Lint and the long tests run only on JDK 17.
   jdk-25:
     runs-on: ubuntu-24.04
     timeout-minutes: 45

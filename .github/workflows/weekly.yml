@@ -1,0 +1,39 @@
+name: weekly
+
+on:
+  schedule:
+    - cron: "43 3 * * 1"
+  workflow_call:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        share: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          # SameTermIT builds earlier releases from the history.
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: sudo .ci/prepare-runner
+      # Some tests need the formatter, and build without the network.
+      - run: mvn -B -ntp -q spotless:check
+      - run: .ci/weekly ${{ matrix.share }}/4
+      - uses: actions/upload-artifact@v6
+        if: ${{ failure() }}
+        with:
+          name: weekly-logs-${{ matrix.share }}-${{ github.run_attempt }}
+          path: target/weekly
