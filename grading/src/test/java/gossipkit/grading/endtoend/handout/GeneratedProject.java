@@ -196,6 +196,10 @@ final class GeneratedProject {
         return kind.submissions(this);
     }
 
+    Kind kind() {
+        return kind;
+    }
+
     Layout layout() {
         return layout;
     }
