@@ -78,7 +78,9 @@ class SeveralBugsTest {
         assertThat(report.verdict()).as("%s: %s", name, report.reason()).isEqualTo(Verdict.GRADED);
         // A guarantee leads the report only if no failure of a task can explain it.
         Optional<FailureGroup> shown = report.diagnosis().firstFailure();
-        assertThat(shown.isPresent() || report.diagnosis().leadingGuarantee().isPresent()).as("%s shows a failure", name).isTrue();
+        assertThat(shown.isPresent() || report.diagnosis().leadingGuarantee().isPresent())
+                .as("%s shows a failure", name)
+                .isTrue();
         FailureGroup first = shown.orElse(report.diagnosis().groups().get(0));
         assertThat(isCausedByOneOf(applied, first))
                 .as("%s leads with %s", name, first.first().message())

@@ -1,36 +1,22 @@
 package gossipkit.grading.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
-import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.endtoend.fairness.swim.Choice;
-import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.remote.host.Limits;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -1,9 +1,9 @@
 package gossipkit.grading.watch;
 
-import java.io.Reader;
 import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package gossipkit.grading.mutation;
 
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,12 +8,14 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.expectations.Expectations;
+import gossipkit.grading.watch.Screens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

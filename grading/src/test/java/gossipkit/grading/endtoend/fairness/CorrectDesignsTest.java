@@ -9,7 +9,6 @@ import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
@@ -19,7 +18,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.fairness.swim.Choice;
 import gossipkit.grading.endtoend.subjects.EditedReference;
-import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -81,10 +78,14 @@ class CorrectDesignsTest {
     void passesAllChecksInTheSandbox(SubjectSources design) throws Ungradable {
         try (IsolatedSubjects sandbox = IsolatedSubjects.start();
                 LoadedSubject subject = sandbox.load(design)) {
-            GradeReport report = new Grader(CheckCatalogue.of(design.lab()), SuiteSettings.outcomesOnly()).grade(subject, SEED, Optional.empty());
+            GradeReport report = new Grader(CheckCatalogue.of(design.lab()), SuiteSettings.outcomesOnly())
+                    .grade(subject, SEED, Optional.empty());
 
             assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
-            assertThat(report.allFailures()).map(check -> check.id() + ": " + check.message().orElseThrow().text()).isEmpty();
+            assertThat(report.allFailures())
+                    .map(check ->
+                            check.id() + ": " + check.message().orElseThrow().text())
+                    .isEmpty();
         }
     }
 }

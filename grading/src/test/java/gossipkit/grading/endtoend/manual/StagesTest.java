@@ -1,6 +1,5 @@
 package gossipkit.grading.endtoend.manual;
 
-import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -19,6 +18,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.report.text.OpenTodos;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.watch.Screens;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

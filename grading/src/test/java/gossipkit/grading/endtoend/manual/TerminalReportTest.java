@@ -1,6 +1,5 @@
 package gossipkit.grading.endtoend.manual;
 
-import gossipkit.grading.report.text.Screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -8,27 +7,18 @@ import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.report.text.Paint;
-import gossipkit.grading.report.text.TextReport;
-import gossipkit.grading.watch.LineWrap;
-import java.util.ArrayList;
-import java.util.List;
+import gossipkit.grading.watch.Screens;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a grade leaves on a terminal of 80 columns and 24 rows. */
@@ -67,5 +57,4 @@ class TerminalReportTest {
             return new Grader(CHECKS, SuiteSettings.explaining()).grade(subject, 1, Optional.empty());
         }
     }
-
 }

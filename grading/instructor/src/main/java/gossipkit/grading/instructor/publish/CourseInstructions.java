@@ -53,10 +53,7 @@ final class CourseInstructions {
 
     /** Returns the page with that file name, adapted to the course; unchanged if the course changes nothing. */
     String page(String name, String original) {
-        if (lab.terms().equals(CourseTerms.NONE)
-                && lab.java() == JavaRelease.DEFAULT
-                && !changesMarking()
-                && lab.classicMistakes().equals(defaults.classicMistakes())) {
+        if (changesNothing()) {
             return original;
         }
         Words words = name.endsWith(".fr.md") ? Words.FRENCH : Words.ENGLISH;
@@ -118,6 +115,13 @@ final class CourseInstructions {
         return TWO_MISTAKES
                 .matcher(text)
                 .replaceAll(found -> counted.contains(found.group(1)) && counted.contains(found.group(2)) ? "$0" : "");
+    }
+
+    private boolean changesNothing() {
+        return lab.terms().equals(CourseTerms.NONE)
+                && lab.java() == JavaRelease.DEFAULT
+                && !changesMarking()
+                && lab.classicMistakes().equals(defaults.classicMistakes());
     }
 
     private boolean changesMarking() {

@@ -118,12 +118,16 @@ class CheatingTestsTest {
         List<OwnTestResult> tests = ungated(BENCH, methods.toString());
 
         assertThat(tests).flatExtracting(OwnTestResult::kills).isEmpty();
-        assertThat(tests).as("one has failed in just the three runs on the mutant").anyMatch(CheatingTestsTest::hasFailedConfirmation);
+        assertThat(tests)
+                .as("one has failed in just the three runs on the mutant")
+                .anyMatch(CheatingTestsTest::hasFailedConfirmation);
     }
 
     /** Confirmation rejects a test that fails on the original. If it passes on the mutant, the mutant is in no list. */
     private static boolean hasFailedConfirmation(OwnTestResult test) {
-        return test.fault().map(fault -> fault.message().startsWith("not reproducible")).orElse(test.reaches().isEmpty());
+        return test.fault()
+                .map(fault -> fault.message().startsWith("not reproducible"))
+                .orElse(test.reaches().isEmpty());
     }
 
     @Test

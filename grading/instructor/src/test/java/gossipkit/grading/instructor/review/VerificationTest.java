@@ -42,7 +42,9 @@ class VerificationTest {
         KitFolder kit = KitFolder.find();
         // FailureRecordsOfKitTest grades all mutants. Only those for the classic mistakes are needed here.
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list()).stream()
-                .filter(mutant -> mutant.origin().equals("sheet") || lab.classicMistakes().stream().anyMatch(mistake -> mistake.rule().id().equals(mutant.rule())))
+                .filter(mutant -> mutant.origin().equals("sheet")
+                        || lab.classicMistakes().stream()
+                                .anyMatch(mistake -> mistake.rule().id().equals(mutant.rule())))
                 .toList();
         Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), 1);
         List<Finding> findings = new ArrayList<>();

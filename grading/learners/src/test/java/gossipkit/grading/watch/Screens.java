@@ -1,30 +1,17 @@
-package gossipkit.grading.report.text;
+package gossipkit.grading.watch;
 
-import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.grade.Grader;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.watch.LineWrap;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.TextReport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the text of any grade must show. Tests of several modules ask this of the reports that they have anyway. */
 public final class Screens {
@@ -88,6 +75,7 @@ public final class Screens {
     public static String onTerminal(GradeReport report, int hints) {
         Paint paint = Paint.PLAIN.within(COLUMNS);
         GradeReport local = report.withEachCheck(CheckReport::replayedByName);
-        return LineWrap.exceptCommands(TextReport.onTerminal(local, paint, "swim", hints, CheckCatalogue.of(report.lab())), paint);
+        return LineWrap.exceptCommands(
+                TextReport.onTerminal(local, paint, "swim", hints, CheckCatalogue.of(report.lab())), paint);
     }
 }
