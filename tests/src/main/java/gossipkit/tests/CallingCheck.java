@@ -4,6 +4,7 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -17,18 +18,18 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private static volatile Class<?> container;
+    /** One for each thread, since the grader abandons the thread of a check that hangs. */
+    private static final ThreadLocal<Class<?>> CONTAINER = new ThreadLocal<>();
 
-    /**
-     * Names the class whose check is about to run, since the stack shows only the type that declares an inherited check.
-     *
-     * @param type null once the check has ended
-     * @return the class that was named before
-     */
-    public static Class<?> setContainer(Class<?> type) {
-        Class<?> before = container;
-        container = type;
-        return before;
+    /** Runs a check of that class. The stack alone shows only the type that declares an inherited check. */
+    public static <T> T runIn(Class<?> container, Supplier<T> check) {
+        Class<?> before = CONTAINER.get();
+        CONTAINER.set(container);
+        try {
+            return check.get();
+        } finally {
+            CONTAINER.set(before);
+        }
     }
 
     /** The nearest caller that is marked {@link Check}. */
@@ -53,7 +54,7 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static CallingCheck of(Method method) {
         Check check = method.getAnnotation(Check.class);
-        String taskOfClass = Optional.<Class<?>>ofNullable(container)
+        String taskOfClass = Optional.<Class<?>>ofNullable(CONTAINER.get())
                 .flatMap(CallingCheck::checksAnnotationOf)
                 .or(() -> checksAnnotationOf(method.getDeclaringClass()))
                 .map(Checks::value)

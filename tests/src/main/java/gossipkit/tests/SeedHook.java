@@ -26,20 +26,13 @@ public final class SeedHook implements AroundPropertyHook {
         }
         PropertyExecutionResult result =
                 CallingCheck.checksAnnotationOf(context.containerClass()).isPresent()
-                        ? executeIn(context.containerClass(), property)
+                        ? CallingCheck.runIn(context.containerClass(), property::execute)
                         : property.execute();
         // A harness wraps what a constructor throws, which would blame the learner's code and bury the command.
         boolean notChosen = result.throwable()
                 .filter(thrown -> thrown instanceof NotChosen || thrown.getCause() instanceof NotChosen)
                 .isPresent();
         return notChosen ? result.mapToFailed(new NotChosen(mavenOptions(check)).getMessage()) : result;
-    }
-
-    private static PropertyExecutionResult executeIn(Class<?> container, PropertyExecutor property) {
-        Class<?> before = CallingCheck.setContainer(container);
-        PropertyExecutionResult result = property.execute();
-        CallingCheck.setContainer(before);
-        return result;
     }
 
     private static String mavenOptions(Method check) {

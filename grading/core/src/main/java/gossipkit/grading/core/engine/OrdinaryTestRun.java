@@ -105,12 +105,10 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
-        CallingCheck.setContainer(check.type());
         try {
-            killSwitch.watch(() -> stopwatch.timed(this::launch), stopwatch);
+            killSwitch.watch(() -> stopwatch.timed(() -> CallingCheck.runIn(check.type(), this::launch)), stopwatch);
         } finally {
             current = null;
-            CallingCheck.setContainer(null);
         }
         subject.endRun();
         if (binding.objects().freedTooEarly()) {
