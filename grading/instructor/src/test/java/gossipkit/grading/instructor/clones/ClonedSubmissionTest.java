@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.gradebook.handin.HandInTracker;
+import gossipkit.grading.gradebook.handin.SubmissionAuthors;
+import gossipkit.grading.gradebook.handin.SubmissionDownload;
+import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RowLearnerMatcher;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -39,7 +46,8 @@ class ClonedSubmissionTest {
     void aBugOfTheKitIsTheGradersFaultWithItsMessage(boolean atDeadline) throws IOException {
         checkOut("tree " + store(Constants.OBJ_TREE, "") + SIGNED);
 
-        Ungradable why = refusal(atDeadline);
+        // The missing tracker stands for a bug.
+        Ungradable why = refusal(null, atDeadline);
 
         assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
         assertThat(why.reason()).contains(".handIns").doesNotContain("clone it again");
@@ -50,7 +58,7 @@ class ClonedSubmissionTest {
     void aDamagedCommitOrTreeIsTheSubmissionsDefect(String commit) throws IOException {
         checkOut(commit.formatted(store(Constants.OBJ_TREE, "100644 cut short")));
 
-        Ungradable why = refusal(false);
+        Ungradable why = refusal(emptyTracker(), false);
 
         assertThat(why.verdict()).isEqualTo(Verdict.UNREADABLE);
         assertThat(why.reason()).contains("the repository cannot be read", "clone it again");
@@ -66,14 +74,24 @@ class ClonedSubmissionTest {
                 Files.createDirectories(git.resolve("objects/aa")).resolve(forged.substring(2)));
         Files.writeString(git.resolve("HEAD"), forged);
 
-        assertThat(refusal(false).reason()).contains("its own ancestor");
+        assertThat(refusal(emptyTracker(), false).reason()).contains("its own ancestor");
     }
 
-    /** The clone gets no hand-ins. That stands for a bug, which strikes when a sound commit is dated. */
-    private Ungradable refusal(boolean atDeadline) {
+    private HandInTracker emptyTracker() {
+        Roster nobody = Roster.of(List.of());
+        SubmissionAuthors authors = new SubmissionAuthors(nobody, List.of(), SubmissionDownload.ofEntry(git));
+        Adjustments none = new Adjustments(table -> new RowLearnerMatcher(nobody, table, authors::matchOf));
+        return new HandInTracker(nobody, authors, none, LatePolicy.DEFAULT);
+    }
+
+    private Ungradable refusal(HandInTracker handIns, boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
         Submission read = new ClonedSubmission(
-                        bare, lab.terms(), new GradedCodeHasher(lab, true, false), null, new SharedCommits(List.of()))
+                        bare,
+                        lab.terms(),
+                        new GradedCodeHasher(lab, true, false),
+                        handIns,
+                        new SharedCommits(List.of()))
                 .read(atDeadline);
         return assertThrows(Ungradable.class, () -> read.read(lab));
     }
