@@ -81,7 +81,7 @@ class SeveralBugsTest {
         assertThat(shown.isPresent() || report.diagnosis().leadingGuarantee().isPresent())
                 .as("%s shows a failure", name)
                 .isTrue();
-        FailureGroup first = shown.orElse(report.diagnosis().groups().get(0));
+        FailureGroup first = shown.orElseGet(() -> report.diagnosis().groups().get(0));
         assertThat(isCausedByOneOf(applied, first))
                 .as("%s leads with %s", name, first.first().message())
                 .isTrue();

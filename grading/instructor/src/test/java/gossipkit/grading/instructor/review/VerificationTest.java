@@ -40,9 +40,10 @@ class VerificationTest {
 
     static void assertKeepsItsPromises(Lab lab) {
         KitFolder kit = KitFolder.find();
-        // FailureRecordsOfKitTest grades all mutants. Only those for the classic mistakes are needed here.
+        // FailureRecordsOfKitTest grades all mutants. Verification asks more only of classic and bonus mutants.
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list()).stream()
                 .filter(mutant -> mutant.origin().equals("sheet")
+                        || mutant.bonus()
                         || lab.classicMistakes().stream()
                                 .anyMatch(mistake -> mistake.rule().id().equals(mutant.rule())))
                 .toList();
