@@ -72,13 +72,13 @@ class WeeklyScriptTest {
     void anEditOfAModuleAboveRepeatsNoJobAndTheSharesCoverAllJobs() throws Exception {
         compile("FirstTest", "@Test void a() {}");
         compile("SecondTest", "@Test void a() {}");
-        write("grading/instructor/src/main/java/Batch.java", "");
+        write("grading/above/src/main/java/Batch.java", "");
 
         assertThat(weekly(0, "1/2"))
                 .contains("FirstTest passed in", " s  FirstTest")
                 .doesNotContain("SecondTest");
         assertThat(weekly(0, "2/2")).contains("SecondTest passed in").doesNotContain("FirstTest");
-        write("grading/instructor/src/main/java/Batch.java", "edited");
+        write("grading/above/src/main/java/Batch.java", "edited");
         assertThat(weekly(0, "")).doesNotContain("passed in").contains("2 passed");
     }
 
