@@ -102,7 +102,7 @@ class MavenLinesIT {
                         "rule P4",
                         "on the mutant no-indirect-probe",
                         "Next: task 5",
-                        "a-silent-member-is-probed-through-others")
+                        "ClassicMistakeChecks.aSilentMemberIsProbedThroughOthers")
                 .containsPattern("Tests run: \\d{3}, Failures: \\d+, Errors: 0, Skipped: 0")
                 .containsOnlyOnce("node1 with scripted peers");
     }
