@@ -168,6 +168,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void oneBatchGradesAllPartsOfTheMark() throws Exception {
         write("course/course.yaml", "labs: {versions: {parts: {code: 50, tests: 30, talk: 20}}}");
         new Subjects().find("solution:versions").files().forEach((name, text) -> write("class/ada/" + name, text));

@@ -87,6 +87,7 @@ class GradebookKitTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void withoutTheLabAndWithASecretSeedMoodleGetsLateMarksAndTheLearnersReports() throws Exception {
         handIn("solution:versions", "class/Ada Byron_21_assignsubmission_file/%s.java");
         write("class/Kurt_22_assignsubmission_file/VersionedRegister.java", "class VersionedRegister { \\ }");

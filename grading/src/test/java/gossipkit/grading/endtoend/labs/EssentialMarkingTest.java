@@ -64,6 +64,7 @@ class EssentialMarkingTest {
     }
 
     @ParameterizedTest
+    @Tag("weekly")
     @ValueSource(
             strings = {
                 "no-indirect-probe",

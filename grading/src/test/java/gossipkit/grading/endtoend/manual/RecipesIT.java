@@ -93,6 +93,7 @@ class RecipesIT {
     }
 
     @Test
+    @Tag("weekly")
     void theFirstThreeTasksGetAllPointsInTheTwoHourLab() throws Exception {
         Path term = copyOfSamples();
         follow("YOUR-COURSE.md#a-two-hour-lab", term);

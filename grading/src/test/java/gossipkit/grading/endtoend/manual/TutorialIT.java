@@ -41,6 +41,7 @@ class TutorialIT {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     @EnabledOnOs(OS.LINUX)
     void itsCommandsLeadToTheGradebookThatItShows() throws Exception {
         Stream.of("unzip", "git").forEach(Programs::require);

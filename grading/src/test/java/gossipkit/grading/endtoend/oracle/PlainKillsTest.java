@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A batch of learners' tests, with plain JUnit on the same mutants as its oracle. */
 @Tag("long")
+@Tag("weekly")
 class PlainKillsTest {
 
     /** With a negative gain, the loop passes the kit's limit. An overflow ends it later, so JUnit needs no timeout. */

@@ -82,6 +82,7 @@ class BonusSuiteTest {
     }
 
     @ParameterizedTest
+    @Tag("weekly")
     @CsvSource(
             delimiter = '|',
             value = {

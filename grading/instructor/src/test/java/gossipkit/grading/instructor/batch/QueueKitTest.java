@@ -49,6 +49,7 @@ class QueueKitTest {
 
     @Test
     @Tag("long")
+    @Tag("weekly")
     void aWorkerElsewhereGradesAsTheBatchItselfDoes() throws Exception {
         try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
             String url = server.getJdbcUrl("postgres", "postgres");
