@@ -174,7 +174,8 @@ class EverydayTestsTest {
         writeMixed("many", Limits.TESTS + 1);
 
         assertThat(new WorkingFolder(folder).kit(0, "grade-tests many --course course"))
-                .contains("Both.zeal", "496 more")
+                .contains("Both.zeal", "Both.boils101 and 494 more.")
+                .contains("they did not run: Both.boils98, Both.boils99, Both.fails, Both.reads.")
                 .doesNotContain("only the first");
     }
 

@@ -109,13 +109,21 @@ public final class TestRunner {
                 .filter(test -> unrelated.contains(test.declaredName()))
                 .forEach(test -> unrelated.add(test.name()));
         all.sort(Comparator.comparing(test -> unrelated.contains(test.name())));
+        reportOverLimit(all.stream().skip(Limits.TESTS).toList());
+        return all.stream().limit(Limits.TESTS).toList();
+    }
+
+    /** Tests that never use the lab's classes cannot cost points, so they get only a remark. */
+    private void reportOverLimit(List<Test> tests) {
         String tooMany = "only the first " + Limits.TESTS + " tests by name are graded."
                 + " Join similar ones in a @ParameterizedTest.";
-        all.stream()
-                .skip(Limits.TESTS)
+        tests.stream()
                 .filter(test -> !unrelated.contains(test.name()))
                 .forEach(test -> leftOut.add(leftOutAtDeclaration(test, Verdict.NOT_FOUND, tooMany)));
-        return all.stream().limit(Limits.TESTS).toList();
+        addRemark(
+                "These tests are past the limit of " + Limits.TESTS + " and name no class of this lab, so they did not"
+                        + " run: ",
+                tests.stream().map(Test::name).filter(unrelated::contains));
     }
 
     private void grade(List<Test> tests, SingleTestRunner runs, TestBench bench, TestRounds rounds, Progress progress) {
@@ -253,15 +261,19 @@ public final class TestRunner {
                 .filter(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()))
                 .toList();
         leftOut.removeAll(ofOtherLabs);
-        List<String> tests = ofOtherLabs.stream()
-                .flatMap(one -> one.test().stream())
-                .sorted()
-                .toList();
-        if (!tests.isEmpty()) {
-            remarks.add("These tests are not graded. They do not compile here and name no class of this lab, so they"
-                    + " may belong to another lab: "
-                    + tests.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
-                    + (tests.size() > NAMES_SHOWN ? " and " + (tests.size() - NAMES_SHOWN) + " more." : "."));
+        addRemark(
+                "These tests are not graded. They do not compile here and name no class of this lab, so they"
+                        + " may belong to another lab: ",
+                ofOtherLabs.stream().flatMap(one -> one.test().stream()));
+    }
+
+    /** Adds no remark if there are no tests to name. */
+    private void addRemark(String introduction, Stream<String> testNames) {
+        List<String> names = testNames.sorted().toList();
+        if (!names.isEmpty()) {
+            remarks.add(introduction
+                    + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                    + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more." : "."));
         }
     }
 
