@@ -83,6 +83,12 @@ public final class GuardedObject implements InvocationHandler {
         return inCall;
     }
 
+    /** An abandoned thread never ends its own call, whose limit on steps would then apply to later code. */
+    static void endAbandonedCall() {
+        inCall = false;
+        Steps.end();
+    }
+
     /** How many calls were stopped so far before they had used up their own steps. */
     static long earlyStops() {
         return earlyStops;

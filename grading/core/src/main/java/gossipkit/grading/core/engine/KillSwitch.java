@@ -147,6 +147,7 @@ public final class KillSwitch {
         timeOuts++;
         executor.shutdown();
         worker.abandon();
+        GuardedObject.endAbandonedCall();
         renewWorker();
     }
 

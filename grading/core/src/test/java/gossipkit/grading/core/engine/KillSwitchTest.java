@@ -1,11 +1,14 @@
 package gossipkit.grading.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.exercise.swim.Specimen;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.fixtures.SuspendedTime;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.remote.host.Steps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -33,6 +36,19 @@ class KillSwitchTest {
         assertThatThrownBy(() -> killSwitch.call(Specimen::neverReturn))
                 .isInstanceOf(TimedOut.class)
                 .hasMessageMatching("a call waits at Specimen.java:\\d+, and would wait for ever: .*");
+    }
+
+    @Test
+    void aCallThatWasAbandonedIsOver() {
+        KillSwitch killSwitch = new KillSwitch(Duration.ofMillis(200), () -> 0);
+
+        assertThatThrownBy(() -> killSwitch.call(
+                        () -> GuardedObject.guarded(Specimen::neverReturn, () -> "tick()", new Budget())))
+                .isInstanceOf(TimedOut.class);
+
+        assertThat(GuardedObject.isInCall()).isFalse();
+        Steps.spendAll();
+        assertThatCode(() -> Steps.count(0)).as("a step outside of a call").doesNotThrowAnyException();
     }
 
     @Test
