@@ -54,7 +54,9 @@ final class Agent implements AutoCloseable {
 
     /** Ends it without a goodbye. */
     void kill() {
-        process.destroyForcibly().onExit().join();
+        // Process.destroyForcibly would also close the stream that the log's thread is still reading.
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
     }
 
     @Override
