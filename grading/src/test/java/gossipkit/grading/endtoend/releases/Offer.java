@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.LabTemplate;
@@ -19,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,6 +69,26 @@ final class Offer {
                 .map(check -> check.lab() + "/" + check.id())
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * The checks for {@code released-checks.txt}: those that the kit calls directly. A check that needs its engine stays
+     * out, since listing it could change how it runs.
+     */
+    static List<CheckInfo> directChecks() {
+        return Labs.all().stream()
+                .map(CheckCatalogue::of)
+                .flatMap(catalogue -> Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream()))
+                .filter(check -> !check.hidden() && !check.isPlain())
+                .toList();
+    }
+
+    /** The line of that check in {@code released-checks.txt}. */
+    static String releasedLine(CheckInfo check) {
+        String type = check.method().getDeclaringClass().getName().replace("gossipkit.tests.", "");
+        return Stream.of(check.method().getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(",", type + "#" + check.method().getName() + "(", ")"));
     }
 
     /**
