@@ -19,6 +19,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.endtoend.releases.Release;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.compat.EarlierCard;
 import gossipkit.grading.instructor.publish.Card;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 @Tag("slow")
@@ -177,10 +178,10 @@ class CardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c999d64b", "64d0339f", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0"})
-    void eachMutantOfAReleasedCardHasItsItemOrIsListedAsMoved(String release) {
+    @MethodSource(Release.EACH)
+    void eachMutantOfAReleasedCardHasItsItemOrIsListedAsMoved(Release release) {
         List<KnownMutant> all = new KnownMutants(KIT).list();
-        Path file = KIT.root().resolve("grading/src/test/resources/releases/" + release + "/printed/card.json");
+        Path file = release.file("printed/card.json");
         EarlierCard card = EarlierCard.of(Card.read(file)).orElseThrow();
 
         card.followMoves(all);

@@ -6,10 +6,12 @@ import gossipkit.grading.cli.KitRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
@@ -35,19 +37,14 @@ class EarlierMarksTest {
                 Release.latest().name(), platform);
     }
 
+    static Stream<Arguments> releasesAndPlatforms() {
+        return Release.since("1.3.0")
+                .flatMap(release ->
+                        Stream.of("moodle", "canvas").map(platform -> Arguments.of(release.name(), platform)));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "1.3.0, moodle",
-        "1.3.0, canvas",
-        "1.4.0, moodle",
-        "1.4.0, canvas",
-        "1.5.0, moodle",
-        "1.5.0, canvas",
-        "1.6.0, moodle",
-        "1.6.0, canvas",
-        "1.7.0, moodle",
-        "1.7.0, canvas"
-    })
+    @MethodSource("releasesAndPlatforms")
     @Tag("weekly")
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A course that began with a release goes on with this kit. Its imported lab, {@code till}, has two classes, a
@@ -39,6 +38,22 @@ class OldCourseTest {
     private Path recorded;
 
     private WorkingFolder instructor;
+
+    static Stream<Release> since140() {
+        return Release.since("1.4.0");
+    }
+
+    static Stream<Release> since160() {
+        return Release.since("1.6.0");
+    }
+
+    static Stream<Release> since170() {
+        return Release.since("1.7.0");
+    }
+
+    static Stream<Release> since180() {
+        return Release.since("1.8.0");
+    }
 
     @BeforeEach
     void enterTheFolder() {
@@ -105,19 +120,19 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.7.0")
+    @MethodSource("since170")
     @Tag("weekly")
-    void aMutationReportKeepsItsKeys(String release) throws Exception {
-        unpack(new Release(release), "imported.zip");
+    void aMutationReportKeepsItsKeys(Release release) throws Exception {
+        unpack(release, "imported.zip");
 
         assertReportKeepsItsKeys(0);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.7.0")
+    @MethodSource("since170")
     @Tag("weekly")
-    void aMutationReportNamesTheCheckThatTheReferenceFails(String release) throws Exception {
-        unpack(new Release(release), "failing-reference.zip");
+    void aMutationReportNamesTheCheckThatTheReferenceFails(Release release) throws Exception {
+        unpack(release, "failing-reference.zip");
 
         assertReportKeepsItsKeys(1);
 
@@ -130,10 +145,10 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.6.0", "1.7.0"})
+    @MethodSource("since160")
     @Tag("weekly")
-    void aMutationReportContinuesItsHistory(String release) throws Exception {
-        unpack(new Release(release), "imported.zip");
+    void aMutationReportContinuesItsHistory(Release release) throws Exception {
+        unpack(release, "imported.zip");
         Files.delete(folder.resolve("course/labs/till/mutants/till-keeps-one-of-each.diff"));
 
         instructor.kit(0, "report --out report" + TILL);
@@ -142,10 +157,10 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.6.0", "1.7.0"})
+    @MethodSource("since160")
     @Tag("weekly")
-    void aLabWithOnlyTestsKeepsItsMarks(String release) throws Exception {
-        unpack(new Release(release), "tests-only.zip");
+    void aLabWithOnlyTestsKeepsItsMarks(Release release) throws Exception {
+        unpack(release, "tests-only.zip");
 
         assertThat(instructor.kit(0, "batch submissions --out results --jobs 1 --lab shelf --course course"))
                 .contains("graded now: 2");
@@ -155,10 +170,10 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.6.0", "1.7.0"})
+    @MethodSource("since160")
     @Tag("weekly")
-    void aVisibleCheckOfTheCourseStillRuns(String release) throws Exception {
-        unpack(new Release(release), "visible-check.zip");
+    void aVisibleCheckOfTheCourseStillRuns(Release release) throws Exception {
+        unpack(release, "visible-check.zip");
         String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
 
         assertThat(instructor.kit(0, batch + " --lab versions --course course")).contains("come from another version");
@@ -168,6 +183,23 @@ class OldCourseTest {
                 .filteredOn(outcome -> outcome.contains("merge.repeated-merges-keep-a-value"))
                 .hasSize(1)
                 .isSubsetOf(outcomes(folder, "correct"));
+    }
+
+    /** One learner breaks only a rule that is advice. The other fails essential checks, and cannot pass. */
+    @ParameterizedTest
+    @MethodSource("since180")
+    @Tag("weekly")
+    void aCourseWithoutRulesKeepsItsMarksAndAdvice(Release release) throws Exception {
+        unpack(release, "short-lab.zip");
+        String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
+        String report = "results/reports/first-null-wins/report.json";
+
+        assertThat(instructor.kit(0, batch + " --lab versions --course course")).contains("come from another version");
+
+        assertSameColumns("results/grades.csv", 10);
+        assertSameColumns("results/final.csv", 5);
+        assertThat(json(folder, report).findValues("advice")).isNotEmpty();
+        assertThat(Fields.of(folder.resolve(report))).containsAll(Fields.of(recorded.resolve(report)));
     }
 
     /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
@@ -232,10 +264,10 @@ class OldCourseTest {
 
     /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "1.5.0", "1.6.0", "1.7.0"})
+    @MethodSource("since140")
     @Tag("weekly")
-    void anUpdateOfTheLabKeepsItsScoresAndHints(String release) throws Exception {
-        unpack(new Release(release), "imported.zip");
+    void anUpdateOfTheLabKeepsItsScoresAndHints(Release release) throws Exception {
+        unpack(release, "imported.zip");
 
         assertThat(instructor.kit(0, "lab import till --update --course course"))
                 .doesNotContain("New check", "In no task");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record Release(String name) {
 
     /** The source of a test that runs once for each release. */
-    static final String EACH = "gossipkit.grading.endtoend.releases.Release#all";
+    public static final String EACH = "gossipkit.grading.endtoend.releases.Release#all";
 
     /** The source of a test that runs once for each release that has labs: all but the first. */
     public static final String EACH_WITH_LABS = "gossipkit.grading.endtoend.releases.Release#withLabs";
@@ -44,11 +44,14 @@ public record Release(String name) {
         return all().filter(release -> Files.exists(release.file("handout.bundle")));
     }
 
+    /** That release and all later ones. */
+    static Stream<Release> since(String version) {
+        return withCourse().filter(release -> release.version().compareTo(Version.parse(version)) >= 0);
+    }
+
     /** A slow test runs with this one for each change, and with each release once a week. */
     static Release latest() {
-        return withCourse()
-                .max(Comparator.comparing(release -> Version.parse(release.name())))
-                .orElseThrow();
+        return withCourse().max(Comparator.comparing(Release::version)).orElseThrow();
     }
 
     /** Unpacks the files of one of its zips whose names begin with that prefix. */
@@ -65,7 +68,11 @@ public record Release(String name) {
         return into;
     }
 
-    Path file(String path) {
+    private Version version() {
+        return Version.parse(name);
+    }
+
+    public Path file(String path) {
         return ALL.resolve(name).resolve(path);
     }
 

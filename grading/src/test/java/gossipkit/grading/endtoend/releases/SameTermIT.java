@@ -42,7 +42,8 @@ class SameTermIT {
                 KitZip.build("1.4.0", "08d8ccb39090746b02f71ea328d10f5407e812a0", scratch),
                 KitZip.build("1.5.0", "e15f5a8c679c1ca6e70244f62929b8924c6f7f93", scratch),
                 KitZip.build("1.6.0", "9440a7f141406f5eacf81eeb14460d6e08349f6f", scratch),
-                KitZip.build("1.7.0", "d5898ba13193fa075f63368c028512da5ecddb63", scratch));
+                KitZip.build("1.7.0", "d5898ba13193fa075f63368c028512da5ecddb63", scratch),
+                KitZip.build("1.8.0", "deb38a623b50266c974090ff335ef6d73ebcc057", scratch));
         Path oldest = zips.get(0).unpack(scratch);
 
         releases = new ArrayList<>();

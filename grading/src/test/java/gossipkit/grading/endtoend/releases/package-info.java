@@ -1,7 +1,8 @@
 /**
  * Holds this kit against what each release offered, which {@code src/test/resources/releases} records.
  *
- * <p>Each release has a record in {@code src/test/resources/releases}, and this must hold for its files:
+ * <p>Each release has a record in {@code src/test/resources/releases}, which {@code .ci/record-release} writes. This
+ * must hold for its files:
  *
  * <ul>
  *   <li>{@code commands.txt}, {@code checks.txt}: each command, option, exit code and check exists.
@@ -16,6 +17,7 @@
  *   <li>{@code tests-only.zip}: a lab in which learners write only tests keeps its marks.
  *       From 1.7.0, one learner uses another package, and a library that only the build file names.
  *   <li>{@code visible-check.zip}: a visible check that a course adds to a built-in lab still runs.
+ *   <li>{@code short-lab.zip}: a course with {@code rules: false} keeps its marks, and its reports keep their keys.
  *   <li>{@code handout.bundle}: the handout, with emptied jars, updates. A learner's pull keeps their work.
  *   <li>{@code marks.zip}, {@code clones.zip}: exported marks are recognised, and git clones get the same marks.
  *   <li>{@code tokens.txt}: each token still shows its mutant's bug.
