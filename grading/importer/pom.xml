@@ -7,7 +7,7 @@
   <parent>
     <groupId>gossipkit</groupId>
     <artifactId>gossipkit-parent</artifactId>
-    <version>1.8.0</version>
+    <version>1.9.0</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
