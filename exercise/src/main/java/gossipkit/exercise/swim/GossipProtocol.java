@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One member of a SWIM cluster: the class that you write. {@code exercise/swim/README.md} has the tasks and the rules (V1,
- * M1, …). {@code exercise/swim/SUMMARY.md} shows them on one page. {@link MembershipProtocol} describes each call.
+ * One member of a SWIM cluster: the class that you write. The TODOs follow the first page of {@code
+ * exercise/swim/README.md}. The detailed rules (V1, M1, …) come after it. {@link MembershipProtocol} describes each call.
  *
  * <p>Replace each {@code throw new UnsupportedOperationException(…)} with your code, and delete its {@code TODO}
- * comments when they are done. Helper classes in this package are welcome. Run {@code grading/kit grade} as often as
- * you like.
+ * comments when they are done. Helper classes in this package are welcome. {@code grading/kit watch swim} grades each
+ * save.
  */
 public final class GossipProtocol implements MembershipProtocol {
 
@@ -49,84 +49,84 @@ public final class GossipProtocol implements MembershipProtocol {
         this.clock = clock;
     }
 
-    /** Task 1, bootstrap: rule J1. */
+    /** Task 1. In detail: rule J1. */
     @Override
     public List<GossipAction> bootstrap(List<Address> seeds) {
-        // TODO 1: send your own claim to each distinct seed except yourself, and ask for its view.
+        // TODO 1: send each seed a SyncRequest with your claim.
         throw new UnsupportedOperationException("TODO 1: bootstrap");
     }
 
-    /** Tasks 2, 4, 7 and 10: rules P1, P2, M6, G2, G3, G6. */
+    /** Tasks 2, 6, 8 and 10. In detail: rules P1, P2, M6, G1, G2, G3, G6. */
     @Override
     public List<GossipAction> tick() {
-        // TODO 2: ping the next member.
-        // TODO 4: keep a queue of the claims that win, and let the Ping carry the least-sent ones.
-        // TODO 7: before the Ping, forget members that have been DEAD or LEFT for long.
-        // TODO 10: after the Ping, send queued news to a few more members, within the fanout.
+        // TODO 2: ping the next active other member in turn, with a new seq.
+        // TODO 6: queue each claim that changes your view, and let the Ping carry the least-sent ones.
+        // TODO 8: drop a claim from the queue after 3 x L(n) sends.
+        // TODO 10: in each call, keep to fanout messages, and to maxPiggyback claims in all but a Sync.
         throw new UnsupportedOperationException("TODO 2: tick");
     }
 
-    /** Tasks 1, 3, 5, 6 and 7: rules M1 to M5, S1 to S6, P3, P6, P7, T2, T4, T6, T7, J2. */
+    /** Tasks 1, 3, 4, 6 and 7. In detail: rules M1 to M5, S1 to S6, P3, P6, P7, T2, T4, T6, T7, J2. */
     @Override
     public List<GossipAction> handleMessage(Address from, GossipMessage message) {
-        // TODO 1: merge the updates of the message, and answer a SyncRequest.
-        // TODO 3: answer a Ping, relay a PingReq, accept or forward an Ack.
-        // TODO 6: refute wrong claims about yourself.
+        // TODO 1: merge the claims of the message, report each change of state, and answer a SyncRequest.
+        // TODO 3: answer a Ping, ping the target of a PingReq, and forward its Ack.
+        // TODO 6: refute a claim that you are SUSPECT, DEAD or LEFT, and tell the sender.
         throw new UnsupportedOperationException("TODO 1: handleMessage");
     }
 
-    /** Tasks 4, 5 and 7, suspicion_timeout, indirect_probe and dead_transition: rules P4, P5, T3, T5. */
+    /** Tasks 4, 5 and 7. In detail: rules P4, P5, T3, T5. */
     @Override
     public List<GossipAction> handleTimer(String name) {
-        // TODO 4: if the period ends without an Ack, suspect the target.
-        // TODO 5: if no Ack comes within probeTimeout, ask relays.
-        // TODO 7: if nobody refutes a suspicion in time, declare the suspect DEAD.
+        // TODO 4: if no Ack has come probeInterval after the Ping, make the target SUSPECT.
+        // TODO 5: before that, at probeTimeout, send a PingReq to indirectProbes random ALIVE others.
+        // TODO 7: if a suspect has not refuted in time, make it DEAD. Tell suspects and the dead what you believe.
         throw new UnsupportedOperationException("TODO 4: handleTimer");
     }
 
-    /** Task 8, metadata_propagation: rules K1, G4. */
+    /** Task 8. In detail: rules K1, G4. */
     @Override
     public List<GossipAction> updateMetadata(String key, String value) {
-        // TODO 8: store the pair, raise your incarnation, tell a few members at once.
+        // TODO 8: store the pair, raise your incarnation, and send your claim to fanout random active others.
         throw new UnsupportedOperationException("TODO 8: updateMetadata");
     }
 
-    /** Task 9, leave: rules L1, L2. */
+    /** Task 9. In detail: rules L1, L2. */
     @Override
     public List<GossipAction> leave() {
-        // TODO 9: raise your incarnation, set your state to LEFT, tell a few members at once.
+        // TODO 9: raise your incarnation, become LEFT, and send that claim in the same way.
         throw new UnsupportedOperationException("TODO 9: leave");
     }
 
-    /** Task 1: rule V1. */
+    /** Task 1. In detail: rule V1. */
     @Override
     public List<Member> aliveMembers() {
         // TODO 1: the members that you believe ALIVE, sorted by id, yourself included.
         throw new UnsupportedOperationException("TODO 1: aliveMembers");
     }
 
-    /** Task 1: rule V1. */
+    /** Task 1. In detail: rule V1. */
     @Override
     public List<Member> allMembers() {
         // TODO 1: yourself and all that you remember, sorted by id.
         throw new UnsupportedOperationException("TODO 1: allMembers");
     }
 
-    /** Task 1: rule V1. */
+    /** Task 1. In detail: rule V1. */
     @Override
     public int clusterSize() {
         // TODO 1: how many members you believe ALIVE.
         throw new UnsupportedOperationException("TODO 1: clusterSize");
     }
 
-    /** Task 1: rule V1. */
+    /** Task 1. In detail: rule V1. */
     @Override
     public boolean isAlive(MemberId id) {
         // TODO 1: whether you believe that member ALIVE.
         throw new UnsupportedOperationException("TODO 1: isAlive");
     }
 
-    /** Task 1: rule V1. */
+    /** Task 1. In detail: rule V1. */
     @Override
     public Optional<Map<String, String>> metadata(MemberId id) {
         // TODO 1: what that member says about itself; empty if you do not remember it.

@@ -1640,3 +1640,403 @@ classicMistakes:
     name: a crash goes unnoticed, or a running member is declared dead
     rule: T3
     symptomIn: [dead_transition.without-loss-only-the-crashed-are-dead]
+
+# The first page of the instructions as a lab of its own, for a course that sets "rules: page". Its properties are in the
+# package gossipkit.tests.swim.page. Each quotes the page, and has three hints.
+page:
+  hours: {pass: 2, all: 3}
+  # These two play the shared histories, which take most of a grade's time. The other checks find their mistakes too.
+  without: [indirect_probe.no-history-skips-the-relays, refutation.no-history-has-a-losing-refutation]
+  checks:
+    bootstrap.you-start-alive-at-zero:
+      says: You start ALIVE at incarnation 0
+      hints:
+        - Does allMembers() of a new member return its own entry, and nothing else?
+        - "Look at the entry that your constructor makes: its id, state, incarnation, address and metadata."
+        - "Start the view with one Member: selfId, ALIVE, 0, selfAddress, an empty map, and clock.instant()."
+    bootstrap.each-seed-gets-your-claim:
+      says: Sends each seed a SyncRequest with your claim
+      hints:
+        - Does bootstrap return one Send for each seed, and what does each SyncRequest hold?
+        - "Look at the two fields of the SyncRequest: from is your own id, and updates has your own claim."
+        - For each seed, add new Send(seed, new SyncRequest(selfId, List.of(yourEntry.toUpdate()))).
+    bootstrap.a-sync-request-is-answered-with-the-view:
+      says: Answers a SyncRequest with a Sync of your view
+      hints:
+        - Does the Sync hold the whole view, as it is after you have merged the claim in the request?
+        - The view has yourself, and members in every state. maxPiggyback does not limit a Sync.
+        - Merge first. Then send one Sync with toUpdate() of each entry of allMembers().
+    bootstrap.the-sync-goes-where-the-request-came-from:
+      says: Answer to the address that a message came from
+      hints:
+        - Where do you take the address for your Sync from?
+        - A member that has restarted may have another address than the one in your view.
+        - Send the Sync to the parameter from of handleMessage.
+    bootstrap.the-winning-claim-is-stored:
+      says: To merge a claim, store it if it supersedes what you believe, or if the member is unknown
+      hints:
+        - Which of the two claims wins, and does your view have all fields of that one?
+        - Check the direction of the comparison, and that you store state, incarnation, address and metadata of the
+          winner.
+        - If there is no entry, or claim.supersedes(entry.toUpdate()), build a new Member from the claim. Otherwise
+          change nothing.
+    bootstrap.every-message-is-merged:
+      says: First merges the claims of every message
+      hints:
+        - Does your merge run for this kind of message, and for each of its claims?
+        - Look for a return before the merge, or inside its loop. A claim that loses must not end the loop.
+        - Begin handleMessage with a loop over message.updates(). Look at the kind of message only after it.
+    bootstrap.each-change-of-state-is-reported:
+      says: Reports each change of another member's state
+      hints:
+        - Does the call return one MembershipChange if the state changes, and none if it stays?
+        - Read the old state before you store the claim. For an unknown member, oldState is empty.
+        - When you store a claim with another state than before, add new MembershipChange(id, oldState, claim.state()).
+    bootstrap.a-member-that-comes-back-is-reported:
+      says: Reports each change of another member's state
+      hints:
+        - What does your merge report when a DEAD or LEFT member is ALIVE again?
+        - That member is still in your view, so the report has an oldState.
+        - "Treat it like any other change: store the claim, and report the old state and the new one."
+    bootstrap.the-queries-read-the-view:
+      says: The queries read the view
+      hints:
+        - Which members and states does this query count, and does it count yourself?
+        - allMembers() has every entry. aliveMembers(), clusterSize() and isAlive() count only the state ALIVE, and not
+          SUSPECT.
+        - Compute each query from the view when it is called. metadata(id) is empty only for a member that is not in the
+          view.
+    probe_cycle.members-are-pinged-in-turn:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - How does your class remember whose turn it is, from one tick to the next?
+        - In each round, every other member gets exactly one Ping. A random choice in each tick does not give that.
+        - Keep the members that are still due in a list. Ping its first, and fill it from the view when it is empty.
+    probe_cycle.exactly-the-active-are-pinged:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - Which states get a Ping, and does your round notice that the view has changed?
+        - Active means ALIVE or SUSPECT. A member can die or join in the middle of a round.
+        - Look up the member's state when its turn comes, and skip it unless it is active. Take each new round from the
+          view.
+    probe_cycle.a-member-that-comes-back-is-pinged:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - Does a member that was DEAD get its turn again, at the address that it has now?
+        - Look for a list or an address that you keep beside the view, and do not renew.
+        - Take each new round from the view, and read the target's address from the view when you ping it.
+    probe_cycle.a-lone-member-pings-nobody:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - What does tick do when no other member is active, and when the first one appears?
+        - Your own entry is in the view too, but you never ping yourself.
+        - If no other member is ALIVE or SUSPECT, send no Ping. Choose from the view again in the next tick.
+    probe_cycle.each-ping-has-a-new-seq:
+      says: Each tick pings the next active other member in turn, with a new seq
+      hints:
+        - Where does the seq of your Ping come from, and can it come twice?
+        - The seq tells which Ping an Ack answers. So it must not start again with each round or each member.
+        - Keep one counter in a field, and raise it for each Ping.
+    ping_ack.each-ping-gets-an-ack:
+      says: Answers each Ping with an Ack of the same seq
+      hints:
+        - Does every Ping get one Ack, also a repeated one, and one from a member that is unknown or not ALIVE?
+        - The Ack has the seq of the Ping, and your own id as from. It does not depend on your view of the sender.
+        - For a Ping, always add new Send(from, new Ack(ping.seq(), selfId, claims)).
+    ping_ack.an-ack-goes-where-the-request-came-from:
+      says: Answer to the address that a message came from
+      hints:
+        - Where do you take the address for this Ack from?
+        - A member that has restarted may have another address than the one in your view.
+        - Send an Ack to the parameter from of handleMessage. For a PingReq, store that address until the target
+          answers.
+    ping_ack.a-relay-forwards-the-ack:
+      says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
+        the target as from
+      hints:
+        - Do you ping the target, wait for its Ack, and only then answer the member that asked?
+        - Your own Ping has a seq of yours. The forwarded Ack has the seq of the PingReq, and the target's id as from.
+        - Store the requester's address and seq under your new seq. When the Ack with your seq comes, send Ack(theirSeq,
+          target).
+    ping_ack.a-relayed-ping-has-a-new-seq:
+      says: For each PingReq, pings an active target with a new seq
+      hints:
+        - Where does the seq of your relayed Ping come from?
+        - The requester's seq may be one that you have used too. Then you could not tell which Ping an Ack answers.
+        - Take the seq of every Ping, your own or relayed, from the same counter.
+    ping_ack.a-relay-serves-each-request:
+      says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
+        the target as from
+      hints:
+        - Can a second PingReq overwrite what you have stored for the first?
+        - Two open requests can have the same requester, the same target or the same seq.
+        - Give each relayed Ping a new seq from your own counter, and use that seq as the key.
+    suspicion_timeout.a-silent-member-is-suspected-on-time:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - When does your class suspect the target, and what does it store and report then?
+        - The wait is config.probeInterval(), not probeTimeout. The suspicion keeps the target's incarnation.
+        - Set a timer of probeInterval with each Ping. If the probe is still open then, merge a SUSPECT claim at the
+          same incarnation.
+    suspicion_timeout.an-ack-in-time-prevents-the-suspicion:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - Does this Ack end the probe, so that its timers do nothing?
+        - An Ack counts until probeInterval is over, also after probeTimeout. Timers cannot be cancelled.
+        - Keep the open probes by seq. Remove one when its Ack comes, and let each timer check that its probe is still
+          there.
+    suspicion_timeout.who-always-answers-stays-alive:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - All Pings were answered at once. Why does your class miss this Ack, when it accepted the earlier ones?
+        - Look at how you compare seqs and ids. Two Long objects above 127 are not ==, even if they are equal.
+        - Compare ids with equals, and keep a seq as a long, or as the key of a map.
+    suspicion_timeout.another-ack-does-not-count:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - Which Acks end your probe? This one has another seq, or comes from another member.
+        - "Compare both fields of the Ack with the open probe: seq and from."
+        - End a probe only if ack.seq() is its seq, and ack.from() equals its target.
+    suspicion_timeout.a-changed-claim-prevents-the-suspicion:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping, unless its
+        claim has changed meanwhile
+      hints:
+        - The target's claim changed while the probe was open. What does your class do at the end of the period?
+        - The missing Ack says nothing about a newer claim, and a member that is SUSPECT, DEAD or LEFT needs no
+          suspicion.
+        - Store the target's claim with the probe. Suspect only if the view still has that claim, and it is ALIVE.
+    indirect_probe.ping-reqs-go-out-at-the-timeout:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - When do your PingReqs go out, and what do they hold?
+        - The wait is config.probeTimeout(). A PingReq has the seq of your Ping, your id as from, and the silent member
+          as target.
+        - Set a timer of probeTimeout with each Ping. If the probe is still open then, send PingReq(seq, selfId,
+          target).
+    indirect_probe.the-relays-are-alive-others:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - Whom do you ask, and how many?
+        - A relay is ALIVE, not SUSPECT, and neither you nor the target. If there are fewer than indirectProbes, ask
+          them all.
+        - List the candidates, shuffle the list, and ask the first config.indirectProbes() of them.
+    indirect_probe.the-relays-are-random:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - Can each other member become a relay, or do you always ask the same few?
+        - Draw from the given random for each probe. A generator that starts from the same seed each time repeats its
+          choice.
+        - Shuffle the candidates with Collections.shuffle(list, new Random(random.nextLong())) before you take the first
+          ones.
+    indirect_probe.each-probe-draws-new-relays:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - Why do your probes ask the same relays again and again?
+        - A choice that you store, or a generator that starts from the same seed each time, repeats itself.
+        - Shuffle the candidates for each probe, with Collections.shuffle(list, new Random(random.nextLong())).
+    indirect_probe.an-answered-ping-needs-no-relays:
+      says: if no Ack with its seq has come from it
+      hints:
+        - The Ack came before probeTimeout. Why does your timer still send PingReqs?
+        - Timers cannot be cancelled, so each must check whether its probe is still open.
+        - Remove the probe when its Ack comes. At probeTimeout, do nothing if the probe is gone.
+    indirect_probe.a-forwarded-ack-counts:
+      says: forwards its Ack with the requester's seq and the target as from
+      hints:
+        - A relay has forwarded the target's Ack. Does it end your probe?
+        - That Ack arrives from the relay's address, but its field from names the target. The probe must stay open after
+          probeTimeout.
+        - Match an Ack by ack.seq() and ack.from(), and not by the address that it came from.
+    refutation.an-accusation-is-outbid:
+      says: "Refutes a claim that you are SUSPECT, DEAD or LEFT, unless its incarnation is below yours: you become ALIVE
+        at its incarnation plus 1"
+      hints:
+        - Which claims about yourself do you refute, and which incarnation do you take?
+        - Refute all three states, also at your own incarnation. Count from the claim's incarnation, and ignore a lower
+          one.
+        - If the claim is not ALIVE, and claim.incarnation() >= yours, store yourself as ALIVE at claim.incarnation() +
+          1.
+    refutation.the-sender-hears-the-refutation:
+      says: Your Ack or Sync tells the sender so, or else a Gossip
+      hints:
+        - Which message of this call goes to the sender, and does it carry your new claim?
+        - Refute before you build the answer. Only a Ping and a SyncRequest get an answer anyway.
+        - After a refutation, put your claim first into the Ack. If you send no Ack or Sync, send the sender a Gossip
+          with it.
+    refutation.a-refutation-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - Does your own new claim get into the queue when you refute?
+        - The sender alone has heard the refutation. The others learn it from your Pings.
+        - Store and queue in one method, and use it for your own claim too.
+    refutation.a-claim-that-you-hear-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - Does a claim that wins get into your queue, and do your Pings carry the queue?
+        - Queue it whatever its state is, also if only the incarnation changes. It replaces a queued claim about the
+          same member.
+        - Keep a map from each member to the number of sends. Put 0 when you store a claim, and fill each Ping with the
+          lowest counts.
+    refutation.a-new-member-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - Does the claim of a member that you did not know get into your queue?
+        - "Check both branches of your merge: for a known member, and for an unknown one."
+        - Store and queue in one method, and use it for every claim that changes the view.
+    refutation.a-newer-claim-replaces-the-queued-one:
+      says: queue each claim that changes your view, your own too. It replaces an older one
+      hints:
+        - Why does this message carry a claim that you do not believe any more?
+        - "The queue needs at most one claim for each member: the one in your view."
+        - Keep the queue in a map by member, so that a new claim overwrites the old one.
+    refutation.your-suspicion-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - When your own probe makes a member SUSPECT, does that claim get into the queue?
+        - A change that you make yourself is news too, and not only for the suspect.
+        - Build the SUSPECT claim, and let it take the same path as a claim that you hear.
+    dead_transition.a-suspect-dies-on-time:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
+      hints:
+        - How long is your timer, and what do you store and report when it fires?
+        - n counts yourself and the ALIVE and SUSPECT others. L(n) is 2 for n = 2 or 3, 3 for n = 4 to 7, and 4 for n =
+          8 to 15.
+        - L(n) is 32 - Integer.numberOfLeadingZeros(n). When the timer fires, merge a DEAD claim at the incarnation of
+          the suspicion.
+    dead_transition.an-old-timer-does-nothing:
+      says: The timer of an earlier suspicion must not end a later one
+      hints:
+        - The member has refuted the first suspicion. What does the timer of that suspicion do?
+        - Timers cannot be cancelled. So the timer must know which suspicion it belongs to.
+        - Remember the incarnation with the timer. Declare the member DEAD only if it is still SUSPECT at that
+          incarnation.
+    dead_transition.a-suspicion-that-you-hear-of-ends-too:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted. This includes
+        suspicions that you only hear of
+      hints:
+        - Does each SUSPECT claim that wins start a timer of the full time, whatever the state was before?
+        - A suspicion at a higher incarnation is a new one. Count n after you have stored the claim.
+        - Start the timer where you store a SUSPECT claim, and put the member and the incarnation into what the timer
+          remembers.
+    dead_transition.nothing-but-a-refutation-delays-the-death:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
+      hints:
+        - Can a repeated suspicion, or another failed probe, start the suspect's time anew?
+        - A claim that equals the one in your view does not supersede it, and so changes nothing.
+        - Start a timer only when a SUSPECT claim wins. Leave it alone when you hear that claim again.
+    dead_transition.a-death-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - When your timer makes a member DEAD, does that claim get into the queue?
+        - A change that you make yourself is news too. The member stays in your view, so its claim can still be sent.
+        - Build the DEAD claim, and let it take the same path as a claim that you hear.
+    dead_transition.the-dead-are-remembered:
+      says: Remember the dead for deadRetention, or an old claim brings them back
+      hints:
+        - When do you remove a DEAD member from the view, and from which moment do you count?
+        - The time is config.deadRetention(), from the member's death. When you forget it, remove it from the queue too.
+        - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
+    dead_transition.each-ping-and-ack-tells-the-suspect:
+      says: Put a suspicion into each Ping and Ack to the suspect, so that it can refute
+      hints:
+        - Does this message carry the suspicion, even if the queue has dropped it, or is full of other news?
+        - This holds for your own Pings and Acks, and for those that you relay.
+        - Build all Pings and Acks in one place. If the receiver is SUSPECT in your view, put that claim before the
+          queued ones.
+    dead_transition.a-dead-member-is-told-so:
+      says: Tell it in your Ack or Sync that it is DEAD
+      hints:
+        - A member that you believe DEAD speaks again. Does your answer tell it what you believe?
+        - It can only come back by refuting that claim, which your queue may have dropped long ago.
+        - If the sender of a Ping is DEAD in your view, put that claim first into the Ack. A Sync has the DEAD members
+          too.
+    metadata_propagation.the-pair-is-stored-at-a-higher-incarnation:
+      says: updateMetadata stores the pair, raises your incarnation
+      hints:
+        - Does your own entry have all pairs so far, and a higher incarnation after each call?
+        - A new pair joins the earlier ones, and a repeated key gets the new value. A refutation keeps your metadata.
+        - Copy your metadata into a new map, put the pair, and store your entry with that map and your incarnation plus
+          1.
+    metadata_propagation.new-metadata-is-announced:
+      says: sends your claim in a Gossip to fanout random active others
+      hints:
+        - Who gets a Gossip from updateMetadata, and does each carry your new claim?
+        - Active means ALIVE or SUSPECT. If there are fewer such members than fanout, tell them all, each once.
+        - Store your new claim first. Then shuffle the active others, and send it to the first config.fanout() of them.
+    metadata_propagation.the-receivers-are-random:
+      says: sends your claim in a Gossip to fanout random active others
+      hints:
+        - Can each active member get the announcement, or do you always tell the same few?
+        - Draw from the given random for each announcement.
+        - Shuffle the candidates with Collections.shuffle(list, new Random(random.nextLong())) before you take the first
+          ones.
+    metadata_propagation.new-metadata-is-passed-on:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
+        carries queued claims
+      hints:
+        - Does your new claim get into the queue, and stay there until it has really been sent?
+        - The announcement reaches only a few members, or nobody. The others learn of it from your Pings.
+        - Queue your claim in updateMetadata. Count a send only for a message that has a receiver.
+    metadata_propagation.news-that-does-not-fit-waits:
+      says: Each Ping carries queued claims, best the least-sent
+      hints:
+        - A message has room for few claims. What happens to those that do not fit?
+        - They stay queued, and a send counts only for the claims that the message really carries.
+        - Sort the queue by the number of sends, take the first maxPiggyback, and raise the count of those alone.
+    metadata_propagation.a-claim-is-dropped-after-its-sends:
+      says: From task 8, drop a claim after 3 x L(n) sends
+      hints:
+        - How often does this claim go out? Each message that carries it is one send.
+        - A newer claim starts the count at 0. Hearing the same claim again does not. L(n) is 32 -
+          Integer.numberOfLeadingZeros(n).
+        - Raise a claim's count whenever you put it into a message, and remove it from the queue when the count reaches
+          3 x L(n).
+    leave.leaving-is-announced:
+      says: leave raises your incarnation, makes you LEFT, and sends that claim in the same way
+      hints:
+        - Is your own entry LEFT at a higher incarnation, and who gets a Gossip with it?
+        - "The same way means: to config.fanout() random others that are ALIVE or SUSPECT, or to all if there are
+          fewer."
+        - Store your LEFT claim first, and then call the method with which updateMetadata announces its claim.
+    leave.after-leaving-ticks-do-nothing:
+      says: Afterwards, ticks do nothing
+      hints:
+        - What does tick send after leave?
+        - A member that has left sends no Ping, even though its view still has others.
+        - "Begin tick with: if your own state is LEFT, return an empty list."
+    leave.after-leaving-each-ack-says-so:
+      says: your Acks carry that claim
+      hints:
+        - After leave, do you still answer each Ping, and does each Ack say that you have LEFT?
+        - The queue drops that claim after some sends, but every Ack needs it.
+        - If your own state is LEFT, put your claim first into each Ack.
+    leave.who-has-left-is-never-alive:
+      says: you never claim to be ALIVE
+      hints:
+        - Which call makes you ALIVE again after leave?
+        - "Look at your refutation, and at updateMetadata: both store a new claim about yourself."
+        - If your own state is LEFT, do not refute, and let updateMetadata do nothing.
+    fanout_limit.no-call-exceeds-the-fanout:
+      says: No call sends more than fanout messages, apart from PingReqs, SyncRequests and what you relay
+      hints:
+        - How many messages does the last call send? A Ping, an Ack and a Sync count too.
+        - Read the limit from config.fanout(). It can be 1.
+        - If a call sends a Ping or an answer, it has room for fanout - 1 more messages.
+    fanout_limit.only-a-sync-exceeds-max-piggyback:
+      says: Only a Sync carries more than maxPiggyback claims
+      hints:
+        - How many claims does this message carry? Those that you must put in count too.
+        - Read the limit from config.maxPiggyback(). It holds for Ping, Ack, PingReq and Gossip, and can be 1.
+        - Choose the claims of all messages in one method. List the urgent ones first, then the queue, and cut the list
+          at the limit.
+    fanout_limit.a-refutation-has-priority:
+      says: Only a Sync carries more than maxPiggyback claims. A refutation has priority
+      hints:
+        - The Ack has room for one claim. Which one does your class choose?
+        - "Two claims are urgent here: your refutation, and your suspicion of the sender."
+        - Put your own claim first, then the claim about the receiver, then the queue. Cut the list at maxPiggyback.

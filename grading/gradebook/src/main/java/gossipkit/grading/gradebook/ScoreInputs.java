@@ -45,7 +45,7 @@ public final class ScoreInputs {
                 Input.COURSE,
                 List.of(points, mistakes, lab.terms().dropped(), lab.java().number())
                                 .toString()
-                        + (lab.terms().rules() ? "" : " rules=false"));
+                        + lab.marking().suffix());
         shared.put(Input.CHECKS, Fingerprint.ofChecks(lab, /* withCourse= */ true));
         shared.put(Input.SEED, seed.toString());
         shared.put(Input.ISOLATION, isolation);

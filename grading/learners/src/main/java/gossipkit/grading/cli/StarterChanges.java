@@ -68,7 +68,9 @@ public record StarterChanges(KitFolder kit) {
 
     /** The line that leads from the report of an untouched starter to the lab's guide, or else to its instructions. */
     String pointer(GradeReport report) {
+        // The guide shows reports that a short lab does not give.
         return Stream.of("GUIDE.md", "README.md")
+                .skip(report.lab().marking().isShort() ? 1 : 0)
                 .map(page -> "exercise/" + report.lab() + "/" + page)
                 .filter(page -> Files.exists(kit.root().resolve(page)))
                 .findFirst()

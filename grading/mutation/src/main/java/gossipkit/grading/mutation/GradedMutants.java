@@ -78,7 +78,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     /** Learners cannot kill a mutant that only exceeds a limit, since a hanging test is no kill. */
     private boolean isCaughtOnlyByLimits(KnownMutant mutant) {
         CheckCatalogue catalogue = catalogue();
-        MutantFailures found = FailureRecord.committed(kit.failures(lab), runOf(catalogue))
+        MutantFailures found = FailureRecord.committed(kit.failures(catalogue.lab()), runOf(catalogue))
                 .find(mutant)
                 .orElseGet(() -> recordOf(catalogue).get(mutant));
         return found.failed().isEmpty() && !found.killers().isEmpty();

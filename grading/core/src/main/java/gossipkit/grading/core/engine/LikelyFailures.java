@@ -87,7 +87,8 @@ public final class LikelyFailures {
     public boolean isWorthShowing(CheckResult result) {
         if (result.passed()
                 || result.outcome() == Outcome.NOT_RUN
-                || result.check().hidden()) {
+                || result.check().hidden()
+                || result.check().lab().onlySeeksSymptom(result.check().id())) {
             return false;
         }
         return result.failure()

@@ -63,7 +63,8 @@ public final class ReferenceCheck {
         Sha256 hash = new Sha256()
                 .addPart(Fingerprint.ofSuite(lab.id(), true))
                 .addPart(reference.codeHash())
-                .addPart(lab.java() + " " + lab.terms().dropped())
+                .addPart(
+                        lab.java() + " " + lab.terms().dropped() + lab.marking().suffixOfChecks())
                 .addPart(ThisJava.home() + " " + Runtime.version() + " " + sandbox);
         checks.guarantees().stream().map(CheckInfo::id).filter(lab::decidesPass).forEach(hash::addPart);
         return new ReferenceCheck(

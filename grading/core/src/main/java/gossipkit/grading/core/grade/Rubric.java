@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.CheckWeights;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
  * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are only for
  * items that lose no share. A check that names no rule counts as a rule of its own, with its {@link CheckWeights weight}. An
  * item without an essential check, as in an imported lab, has no such quarter. If a course sets
- * {@code rules: false}, the essential checks alone decide the points of each task that has one.
+ * {@code rules: false}, the essential checks alone decide the points of each task that has one. With
+ * {@code rules: page}, the checks that are there for the gate or for a classic mistake have no share.
  */
 public final class Rubric {
 
@@ -105,7 +107,8 @@ public final class Rubric {
 
     /** The better of the task's scores with and without its dropped checks, so that dropping a check harms nobody. */
     static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
-        Predicate<CheckReport> isDropped = check -> lab.terms().dropsCheck(check.id());
+        Predicate<CheckReport> isDropped =
+                check -> lab.terms().dropsCheck(check.id()) || check.failsBesideItsPurpose(lab);
         ItemReport without =
                 scored(lab, item, checks.stream().filter(isDropped.negate()).toList());
         ItemReport with = scored(lab, item, checks);
@@ -119,7 +122,7 @@ public final class Rubric {
     }
 
     private static ItemReport scored(Lab lab, Item item, List<CheckReport> checks) {
-        return lab.terms().rules() || checks.stream().noneMatch(CheckReport::essential)
+        return lab.marking() != Marking.ESSENTIAL || checks.stream().noneMatch(CheckReport::essential)
                 ? byRules(lab, item, checks)
                 : byEssentialChecks(item, checks);
     }
@@ -136,10 +139,13 @@ public final class Rubric {
         CheckWeights weights = lab.weights();
         ToDoubleFunction<CheckReport> weight =
                 check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;
-        double shares = count(checks, CheckReport::rules)
-                + checks.stream().mapToDouble(weight).sum();
-        double lost = count(checks, CheckReport::broken)
-                + checks.stream()
+        List<CheckReport> sharing = checks.stream()
+                .filter(check -> !lab.marksByPage(item) || !check.essential() && !lab.onlySeeksSymptom(check.id()))
+                .toList();
+        double shares = count(sharing, CheckReport::rules)
+                + sharing.stream().mapToDouble(weight).sum();
+        double lost = count(sharing, CheckReport::broken)
+                + sharing.stream()
                         .mapToDouble(check -> weight.applyAsDouble(check) * lostPart(check, weights))
                         .sum();
         double shared = item.points() * (checks.stream().anyMatch(CheckReport::essential) ? 1 - QUARTER : 1);

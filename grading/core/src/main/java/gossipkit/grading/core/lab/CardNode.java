@@ -238,10 +238,14 @@ public final class CardNode {
 
     /** The value as true or false. */
     public boolean yesOrNo() {
-        if (!(node instanceof ScalarNode scalar) || !scalar.getValue().matches("(?i)true|yes|on|false|no|off")) {
+        if (!isYesOrNo()) {
             throw wrongKey("must be true or false");
         }
-        return scalar.getValue().matches("(?i)true|yes|on");
+        return text().matches("(?i)true|yes|on");
+    }
+
+    boolean isYesOrNo() {
+        return node instanceof ScalarNode scalar && scalar.getValue().matches("(?i)true|yes|on|false|no|off");
     }
 
     /** An error about this value. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Checks;
 import java.lang.reflect.Method;
@@ -19,15 +20,17 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * All checks, in the order of reports: by item as in the rubric, the essential ones first, the hidden ones last, then
- * by id. Reflection does not tell in which order methods were declared.
+ * by id, or for a first page as in lab.yaml. Reflection does not tell in which order methods were declared.
  */
 public final class CheckCatalogue {
 
     private static final String PACKAGE = "gossipkit.tests.";
     private static final String HIDDEN = ".hidden";
+    private static final String PAGE = ".page";
     private static final Comparator<CheckInfo> ORDER = Comparator.comparing(CheckInfo::item)
             .thenComparing(check -> !check.essential())
             .thenComparing(CheckInfo::hidden)
+            .thenComparing(check -> check.lab().statementIds().indexOf(check.id()))
             .thenComparing(CheckInfo::id);
 
     private final Lab lab;
@@ -51,6 +54,7 @@ public final class CheckCatalogue {
                         hidden.stream()
                                 .flatMap(type -> counted(checksIn(type, true)))
                                 .map(check -> taken.contains(check.id()) ? check.renamed("-hidden") : check)))
+                .filter(this::belongsToMarking)
                 .sorted(ORDER)
                 .toList();
         Set<String> ids = new HashSet<>();
@@ -66,6 +70,24 @@ public final class CheckCatalogue {
         checks = graded.stream().filter(check -> !check.isGuarantee()).toList();
         guarantees =
                 inOrderOfCard(graded.stream().filter(CheckInfo::isGuarantee).toList());
+    }
+
+    /** With {@code rules: page}, the page's properties take the place of the lab's detailed checks. */
+    private boolean belongsToMarking(CheckInfo check) {
+        if (!lab.marksByPage(check.item())) {
+            return true;
+        } else if (check.isGuarantee()) {
+            return lab.decidesPass(check.id());
+        }
+        return lab.statement(check.id()).isPresent()
+                || lab.onlySeeksSymptom(check.id())
+                || check.essential()
+                || check.hidden()
+                || ActiveCourse.adds(lab.id(), check.type())
+                || lab.exercise()
+                        .determinism()
+                        .filter(named -> named.check().equals(check.id()))
+                        .isPresent();
     }
 
     /** If several classes use one contract for a task, the id of each use ends with its class. */
@@ -114,6 +136,11 @@ public final class CheckCatalogue {
                 throw new GraderFault("the kit is damaged: no check for task " + item.id() + " of the lab " + lab);
             }
         }
+        for (String id : lab.statementIds()) {
+            if (catalogue.check(id).isEmpty() && !lab.terms().dropsCheck(id)) {
+                throw new GraderFault("the lab.yaml of " + lab + " has a statement without a check: " + id);
+            }
+        }
         for (String id : lab.guarantees().stream().flatMap(Guarantee::checks).toList()) {
             if (catalogue.check(id).isEmpty()) {
                 throw new GraderFault("the lab.yaml of " + lab + " has a guarantee without a check: " + id);
@@ -138,7 +165,13 @@ public final class CheckCatalogue {
 
     /** The classes of that lab's checks that learners see. */
     public static List<Class<?>> shownClasses(Lab lab) {
-        return classesOf(lab, false);
+        List<Class<?>> ofPage = lab.marking() == Marking.PAGE ? pageClasses(lab) : List.of();
+        return Stream.concat(classesOf(lab, false).stream(), ofPage.stream()).toList();
+    }
+
+    /** The classes with the properties of that lab's first page. Other markings do not even load them. */
+    public static List<Class<?>> pageClasses(Lab lab) {
+        return classesIn(PACKAGE + lab + PAGE);
     }
 
     /** The classes of that lab's hidden checks. */

@@ -24,7 +24,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * @param lab whose check it is
  * @param id the item's id, a dot, and the method's name in kebab case
  * @param item what it counts for
- * @param rules the rules that it checks
+ * @param rules the rules that it checks; none for a property of the first page, which has a share of its own
  * @param essential whether the item is worth nothing without it
  * @param hidden whether learners are not to know more of it than its outcome
  * @param hints from a question to nearly the answer
@@ -70,15 +70,19 @@ public record CheckInfo(
                         .orElseThrow(() -> new GraderFault("the check " + id + " names the rule " + rule
                                 + ", which the lab.yaml of " + lab + " does not have")))
                 .toList();
+        Optional<Clause> statement = lab.statement(id);
         return new CheckInfo(
                 lab,
                 id,
                 item,
-                rules,
+                statement.isPresent() ? List.of() : rules,
                 lab.essential().contains(id) || check.filter(Check::essential).isPresent(),
                 hidden,
-                lab.hints()
-                        .getOrDefault(id, check.map(one -> List.of(one.hints())).orElse(List.of())),
+                statement
+                        .map(Clause::hints)
+                        .or(() -> Optional.ofNullable(lab.hints().get(id)))
+                        .or(() -> check.map(one -> List.of(one.hints())))
+                        .orElse(List.of()),
                 source.type(),
                 source.method(),
                 source.nested());

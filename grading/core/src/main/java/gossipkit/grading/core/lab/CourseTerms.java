@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.function.BiConsumer;
  * @param parts what each part of the final mark is worth, in the course's order; empty if only the code counts
  * @param maxIfNotPassed the highest final mark without a pass
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
- * @param rules whether rules earn points. If not, a task's essential checks decide all its points
+ * @param marking which checks run, and which of them earn points
  */
 public record CourseTerms(
         Optional<String> course,
@@ -31,7 +32,7 @@ public record CourseTerms(
         Map<String, Integer> parts,
         Optional<Integer> maxIfNotPassed,
         Optional<BigDecimal> autograderPoints,
-        boolean rules) {
+        Marking marking) {
 
     public static final CourseTerms NONE = named(Optional.empty());
 
@@ -50,7 +51,7 @@ public record CourseTerms(
             Map<String, Integer> parts,
             Optional<Integer> maxIfNotPassed,
             Optional<BigDecimal> autograderPoints) {
-        this(course, deadline, hints, dropped, late, parts, maxIfNotPassed, autograderPoints, true);
+        this(course, deadline, hints, dropped, late, parts, maxIfNotPassed, autograderPoints, Marking.RULES);
     }
 
     /** The terms of a lab for which a course sets nothing. */
@@ -64,6 +65,19 @@ public record CourseTerms(
                 Map.of(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    CourseTerms with(Collection<String> otherDropped, Marking otherMarking) {
+        return new CourseTerms(
+                course,
+                deadline,
+                hints,
+                new TreeSet<>(otherDropped),
+                late,
+                parts,
+                maxIfNotPassed,
+                autograderPoints,
+                otherMarking);
     }
 
     public Optional<Deadline> due() {

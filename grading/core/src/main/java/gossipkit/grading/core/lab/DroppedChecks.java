@@ -28,7 +28,7 @@ final class DroppedChecks {
         List<String> visibleIds =
                 tasks.stream().flatMap(task -> visibleIdsOf(catalogue, task)).toList();
         Set<String> dropped = new TreeSet<>();
-        list.elements().forEach(entry -> dropped.add(idOf(entry, visibleIds)));
+        list.elements().forEach(entry -> dropped.add(idOf(entry, lab, visibleIds)));
         for (Guarantee guarantee : lab.guarantees()) {
             if (dropped.contains(guarantee.check())) {
                 guarantee.possibleChecks().filter(visibleIds::contains).forEach(dropped::add);
@@ -53,14 +53,15 @@ final class DroppedChecks {
         return catalogue.of(task).stream().filter(check -> !check.hidden()).map(CheckInfo::id);
     }
 
-    private static String idOf(CardNode entry, List<String> visibleIds) {
+    private static String idOf(CardNode entry, Lab lab, List<String> visibleIds) {
         String id = entry.text();
         if (!visibleIds.contains(id)) {
             String nearest = NearestNames.typoOf(id, visibleIds)
                     .map(one -> "; did you mean " + one + "?")
                     .orElseGet(() -> NearestNames.suggest(id, visibleIds));
             throw entry.wrong("names \"" + Harmless.line(id, Harmless.CHARS_MAX)
-                    + "\", which is no visible check of this lab" + nearest
+                    + "\", which is no visible check of this lab"
+                    + (lab.marking() == Marking.PAGE ? " with \"rules: page\"" : "") + nearest
                     + " To drop a hidden check, delete it from the course");
         }
         return id;

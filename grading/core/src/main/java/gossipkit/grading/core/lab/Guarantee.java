@@ -33,11 +33,13 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return Stream.concat(checks(), Stream.of(checkAtScale()));
     }
 
+    /** The runs with later tasks are advice on the detailed rules, so {@code rules: page} has none. */
     Guarantee withoutDroppedLaterTasks(CourseTerms terms) {
         return new Guarantee(
                 check,
                 sentence,
                 laterTasks.stream()
+                        .filter(task -> terms.marking() != Marking.PAGE)
                         .filter(task -> !terms.drops(task.id()) && !terms.dropsCheck(checkWith(task)))
                         .toList(),
                 dependsOn);

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
  * @param essential the ids of the checks without which an item is worth nothing
  * @param hints of the checks that have their own, by the check's id
  * @param clauses the single demands of the rules, by their ids
+ * @param page its first page, if that has properties of its own
  * @param terms what else a course says of it. Its points and its pass mark are the course's already
  * @param java the release that submissions, learners' tests and the course's own sources are compiled for
  */
@@ -52,6 +52,7 @@ public record Lab(
         Set<String> essential,
         Map<String, List<String>> hints,
         Map<String, Clause> clauses,
+        Optional<FirstPage> page,
         CourseTerms terms,
         JavaRelease java) {
 
@@ -70,13 +71,18 @@ public record Lab(
 
         /** {@code 4 to 6}, for a table. */
         public String text() {
-            return equals(UNKNOWN) ? "-" : pass + " to " + all;
+            return equals(UNKNOWN) ? "-" : pass == all ? Integer.toString(all) : pass + " to " + all;
         }
     }
 
     /** This lab, compiled for that release. */
     public Lab with(JavaRelease release) {
         return with(passMark, Item::points, classicMistakes, terms, release);
+    }
+
+    /** This lab in another marking, with the course's other settings. */
+    public Lab with(Marking marking) {
+        return with(passMark, Item::points, classicMistakes, terms.with(terms.dropped(), marking), java);
     }
 
     /** The same as a course sets it. What is dropped is not in it. */
@@ -104,23 +110,53 @@ public record Lab(
                 essential,
                 hints,
                 clauses,
+                page,
                 others,
                 release);
     }
 
     /** The same without those tasks and checks, for a worker: the batch that it works for awards the points. */
     public Lab without(Collection<String> dropped) {
-        CourseTerms others = new CourseTerms(
-                terms.course(),
-                terms.deadline(),
-                terms.hints(),
-                new TreeSet<>(dropped),
-                terms.late(),
-                terms.parts(),
-                terms.maxIfNotPassed(),
-                terms.autograderPoints(),
-                terms.rules());
-        return with(passMark, Item::points, classicMistakes, others, java);
+        return with(passMark, Item::points, classicMistakes, terms.with(dropped, marking()), java);
+    }
+
+    public Marking marking() {
+        return terms.marking();
+    }
+
+    /** This lab as its first page marks it; empty if that page has no properties. */
+    public Optional<Lab> byPage() {
+        return page.map(any -> with(Marking.PAGE));
+    }
+
+    /** How long it takes in its marking. A short lab without a first page takes as long as a pass. */
+    public Hours hoursInCourse() {
+        return marking().isShort() ? page.map(FirstPage::hours).orElse(new Hours(hours.pass(), hours.pass())) : hours;
+    }
+
+    /** Whether the properties of the first page mark that task. The page says nothing of the bonus. */
+    public boolean marksByPage(Item task) {
+        return marking() == Marking.PAGE && !task.bonus();
+    }
+
+    /** The ids of the first page's properties, in the order of lab.yaml; none unless the course marks by that page. */
+    List<String> statementIds() {
+        return marking() == Marking.PAGE
+                ? List.copyOf(page.orElseThrow().statements().keySet())
+                : List.of();
+    }
+
+    /** The sentence of the first page that the check with that id tests, if the course marks by that page. */
+    public Optional<Clause> statement(String checkId) {
+        return page.filter(any -> marking() == Marking.PAGE)
+                .map(first -> first.statements().get(checkId));
+    }
+
+    /** Whether the check with that id runs only to find a classic mistake, so that no other failure of it counts. */
+    public boolean onlySeeksSymptom(String checkId) {
+        return marking() == Marking.PAGE
+                && !essential.contains(checkId)
+                && page.orElseThrow().symptomChecks().contains(checkId);
     }
 
     /** The learner's class, and that of the bonus if there is one. */

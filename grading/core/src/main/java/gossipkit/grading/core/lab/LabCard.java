@@ -45,6 +45,7 @@ public final class LabCard {
         Part exercise = part(card.get("exercise"), false);
         Optional<Part> bonus = card.find("bonus").map(node -> part(node, true));
 
+        List<ClassicMistake> mistakes = mistakes(exercise);
         return new Lab(
                 card.get("id").text(),
                 card.find("place").map(CardNode::number).orElse(LAST),
@@ -58,15 +59,16 @@ public final class LabCard {
                 card.find("simulation").map(node -> type(node, node.text())),
                 card.find("over").map(LabCard::types).orElse(Map.of()),
                 card.find("guarantees").map(all -> guarantees(all, exercise)).orElse(List.of()),
-                mistakes(exercise),
+                mistakes,
                 Collections.unmodifiableSet(essential),
                 Collections.unmodifiableMap(hints),
                 Collections.unmodifiableMap(clauses),
+                card.find("page").map(page -> FirstPage.read(page, mistakes)),
                 CourseTerms.NONE,
                 JavaRelease.DEFAULT);
     }
 
-    private static Lab.Hours hours(CardNode hours) {
+    static Lab.Hours hours(CardNode hours) {
         return new Lab.Hours(hours.get("pass").number(), hours.get("all").number());
     }
 

@@ -63,7 +63,9 @@ final class LabSettings {
         if (!keepsGuarantees && !original.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
-        find(keys, DroppedChecks.KEY).ifPresent(list -> dropped.addAll(DroppedChecks.read(list, original, dropped)));
+        Marking marking = find(keys, RULES).map(node -> marking(node, original)).orElse(Marking.RULES);
+        find(keys, DroppedChecks.KEY)
+                .ifPresent(list -> dropped.addAll(DroppedChecks.read(list, original.with(marking), dropped)));
         if (keys.containsKey(LATE) && !keys.containsKey(DEADLINE)) {
             throw keys.get(LATE).wrongKey("needs a deadline: add one, such as \"deadline: 2027-03-01 23:59\"");
         }
@@ -84,7 +86,7 @@ final class LabSettings {
                         find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
                         find(keys, MAX_IF_NOT_PASSED).map(node -> node.number(0, TOTAL)),
                         find(keys, AUTOGRADER).map(LabSettings::autograderPoints),
-                        find(keys, RULES).map(node -> rules(node, original)).orElse(true)),
+                        marking),
                 original.java());
     }
 
@@ -145,12 +147,21 @@ final class LabSettings {
         return chosen;
     }
 
-    private static boolean rules(CardNode node, Lab original) {
-        if (!node.yesOrNo() && original.essential().isEmpty()) {
+    private static Marking marking(CardNode node, Lab original) {
+        if (node.is(Marking.PAGE.value())) {
+            if (original.page().isEmpty()) {
+                throw node.wrongKey("cannot be page, since the lab " + original
+                        + " has no properties for a first page. Remove it"
+                        + (original.essential().isEmpty() ? "" : ", or write false to mark by the essential checks"));
+            }
+            return Marking.PAGE;
+        } else if (!node.isYesOrNo()) {
+            throw node.wrongKey("must be true, false or page");
+        } else if (!node.yesOrNo() && original.essential().isEmpty()) {
             throw node.wrongKey("cannot be false, since the lab " + original
                     + " has no essential checks. Remove it, or give the tasks an \"essential\" check in lab.yaml");
         }
-        return node.yesOrNo();
+        return node.yesOrNo() ? Marking.RULES : Marking.ESSENTIAL;
     }
 
     /** The shares of the final mark, such as {@code essay: 10}. These are not the {@link Part}s of a lab. */
@@ -189,7 +200,9 @@ final class LabSettings {
         settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));
-        if (!terms.rules()) {
+        if (lab.marking() == Marking.PAGE) {
+            settings.put(RULES, Marking.PAGE.value());
+        } else if (lab.marking() == Marking.ESSENTIAL) {
             settings.put(RULES, false);
         }
         ArrayNode letters = settings.putArray(MISTAKES);

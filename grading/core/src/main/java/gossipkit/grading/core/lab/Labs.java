@@ -123,6 +123,11 @@ public final class Labs {
         }
     }
 
+    /** That lab with all its tasks, and with the checks that its marking runs. */
+    public static Lab wholeInMarkingOf(Lab lab) {
+        return lab.marking() == Marking.PAGE ? whole(lab.id()).with(Marking.PAGE) : whole(lab.id());
+    }
+
     /** The parsed card of a lab that exists. */
     public static CardNode card(String id) {
         return CARDS.computeIfAbsent(

@@ -154,6 +154,17 @@ public record CheckReport(
         return classicMistake().isPresent();
     }
 
+    /** Whether it is a failure of a property of the first page. */
+    boolean quotesPage() {
+        return message.filter(told -> told.rule().isEmpty() && told.clause().isPresent())
+                .isPresent();
+    }
+
+    /** Whether it ran only to find a classic mistake, and failed in another way. The cause may lie in any task. */
+    public boolean failsBesideItsPurpose(Lab lab) {
+        return lab.onlySeeksSymptom(id) && !passed() && !showsClassicMistake();
+    }
+
     /** Whether it failed with the symptom of that mistake. */
     public boolean shows(ClassicMistake mistake) {
         return message.filter(told -> Message.shows(mistake, id, told.failure()))

@@ -151,6 +151,11 @@ public record Failure(
         return with(copy -> copy.symptom = true);
     }
 
+    /** This failure for a learner who is not held to the rules, and so does not know their ids. */
+    Failure withoutRule() {
+        return with(copy -> copy.clause = Optional.empty());
+    }
+
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
         return with(copy -> copy.found = found + "\n" + note).shownAs(display.map(shown -> shown.withNote(note)));
@@ -205,7 +210,7 @@ public record Failure(
         Copy copy = new Copy();
         change.accept(copy);
         return new Failure(
-                rule,
+                rule.filter(any -> copy.clause.equals(clause)),
                 expected,
                 copy.found,
                 about,
@@ -214,7 +219,7 @@ public record Failure(
                 copy.calls,
                 copy.state,
                 copy.symptom,
-                clause,
+                copy.clause,
                 copy.awkward,
                 copy.exception,
                 copy.rows,
@@ -227,6 +232,7 @@ public record Failure(
     /** The parts of a failure that are added after it was found. */
     private final class Copy {
         private boolean symptom = symptom();
+        private Optional<String> clause = clause();
         private String found = found();
         private Optional<String> exception = exception();
         private int calls = calls();

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.diagram.Diagram;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Groups failures by their cause, and decides what a learner should fix first. */
 final class FailureOrder {
@@ -40,9 +42,14 @@ final class FailureOrder {
 
     private record Failed(ItemReport item, CheckReport check, boolean urgent) {
 
-        /** The calls of the run before shrinking, so that a grade without shrinking has the same order of causes. */
+        /**
+         * The calls of the run before shrinking, so that a grade without shrinking has the same order of causes. Empty
+         * for the properties of a first page, which keep the order of lab.yaml.
+         */
         Optional<Integer> calls() {
-            return check.message().map(message -> message.failure().calls()).filter(calls -> calls > 0);
+            return check.message()
+                    .map(message -> message.failure().calls())
+                    .filter(calls -> calls > 0 && !check.quotesPage());
         }
 
         /** Such a run stays long in the report, because the kit shrinks only histories. */
@@ -98,7 +105,10 @@ final class FailureOrder {
         return of(items, check -> idsOfFirstTask.contains(check.id()));
     }
 
-    /** Orders causes by urgency, then classic mistakes first, likely consequences last, by task, and by run length. */
+    /**
+     * Orders causes by urgency, then the first page's properties and classic mistakes first, likely consequences last, by
+     * task, and by run length.
+     */
     static List<FailureGroup> of(List<ItemReport> items, Predicate<CheckReport> isUrgent) {
         Map<Object, List<Failed>> byCause = items.stream()
                 .flatMap(item ->
@@ -106,15 +116,40 @@ final class FailureOrder {
                 .filter(failed -> !failed.check().isUnwritten())
                 .collect(Collectors.groupingBy(
                         failed -> failed.check().cause(), LinkedHashMap::new, Collectors.toList()));
-        return byCause.values().stream()
+        List<Cause> causes = byCause.values().stream()
                 .map(failures ->
                         new Cause(failures.stream().sorted(CLEAREST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
+                        .thenComparing(cause -> !cause.shown().check().quotesPage())
                         .thenComparing(cause -> !cause.shown().check().showsClassicMistake())
                         .thenComparing(Cause::mayBeConsequence)
                         .thenComparing(Cause::shown, BY_TASK)
                         .thenComparingInt(Cause::fewestCalls))
-                .map(Cause::group)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        items.forEach(task -> putEssentialFirst(task, causes));
+        return causes.stream().map(Cause::group).toList();
+    }
+
+    /** A task's essential check is its simplest example, so its failure precedes the task's other failures. */
+    private static void putEssentialFirst(ItemReport task, List<Cause> causes) {
+        Predicate<Failed> isEssential = failed -> failed.item().equals(task)
+                && failed.check().essential()
+                && !failed.check().hidden()
+                && !failed.check().didNotRun();
+        int firstOfTask = indexOf(causes, cause -> cause.shown().item().equals(task));
+        int ofEssential = indexOf(causes, cause -> cause.failures().stream().anyMatch(isEssential));
+        if (firstOfTask >= 0 && ofEssential >= firstOfTask) {
+            List<Failed> failures = causes.remove(ofEssential).failures().stream()
+                    .sorted(Comparator.comparing(isEssential.negate()::test))
+                    .toList();
+            causes.add(firstOfTask, new Cause(failures));
+        }
+    }
+
+    private static int indexOf(List<Cause> causes, Predicate<Cause> wanted) {
+        return IntStream.range(0, causes.size())
+                .filter(index -> wanted.test(causes.get(index)))
+                .findFirst()
+                .orElse(-1);
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +25,12 @@ public record GradeDiagnosis(GradeReport report) {
         return Stream.concat(failures.stream(), guaranteeFailures().stream()).toList();
     }
 
-    /** The failures of the tasks, by cause. With enough points, what prevents the pass comes first. */
+    /**
+     * The failures of the tasks, by cause. With enough points, what prevents the pass comes first. But a property of the
+     * first page needs no later task, so the earliest that fails is the nearest to the bug.
+     */
     public List<FailureGroup> groups() {
-        if (!report.hasEnoughPoints()) {
+        if (!report.hasEnoughPoints() || report.lab().marking() == Marking.PAGE) {
             return FailureGroup.of(report.items());
         }
         Set<Object> causes = causesOfUnmetGuarantees();

@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Part;
 import java.util.Comparator;
 import java.util.List;
@@ -103,7 +104,9 @@ public record GradeReport(
     /** This report with the {@link Advice} of each task marked, if the course gives no points for rules. */
     public GradeReport withAdvice() {
         Advice advice = new Advice(this);
-        return lab().terms().rules() ? this : with(advice.withAdviceMarked(items), advice.withAdviceMarked(bonusItems));
+        return lab().marking() == Marking.ESSENTIAL
+                ? with(advice.withAdviceMarked(items), advice.withAdviceMarked(bonusItems))
+                : this;
     }
 
     /** The same, had the subject run elsewhere. */

@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
  * @param item which item
  * @param points what it earned
  * @param checks its checks, in the catalogue's order
- * @param dropped its checks that the course drops. They are not shown, and count only if that gives more points
+ * @param dropped its checks that the course drops, or that {@linkplain CheckReport#failsBesideItsPurpose fail beside
+ *     their purpose}. They are not shown, and count only if that gives more points
  * @param advice the ids of its failed checks that cost nothing, under {@code rules: false}
  */
 public record ItemReport(

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param failure all else
  * @param guarantee the sentence of the guarantee that the check is about, if it is about one
  * @param mistake the classic mistake whose symptom this is, as reports name it
- * @param clause the sentence of the clause that is broken, if the card has one
+ * @param clause the sentence of the clause that is broken, if the card has one; without a rule, that of the first page
  */
 public record Message(
         Optional<Rule> rule,
@@ -34,6 +34,10 @@ public record Message(
 
     /** What the card of that lab makes of a failure of that check. */
     static Message of(Lab lab, String check, Failure failure) {
+        Optional<String> statement = lab.statement(check).map(Clause::sentence);
+        if (statement.isPresent()) {
+            return new Message(Optional.empty(), failure.withoutRule(), Optional.empty(), Optional.empty(), statement);
+        }
         return new Message(
                 failure.rule().flatMap(lab::rule),
                 failure,
@@ -60,7 +64,8 @@ public record Message(
     /**
      * One part.
      *
-     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found}, {@code note}, {@code given} or {@code test}
+     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code the page},
+     *     {@code expected}, {@code found}, {@code note}, {@code given} or {@code test}
      * @param text what it says, in one line or several
      */
     public record Part(String label, String text) {}
@@ -83,7 +88,10 @@ public record Message(
         guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
         mistake.ifPresent(
                 name -> parts.add(new Part("mistake", name + ": this symptom of a classic mistake prevents a pass")));
-        rule.ifPresent(broken -> parts.add(new Part(label(broken), clause.orElse(broken.sentence()))));
+        clause.or(() -> rule.map(Rule::sentence))
+                .filter(any -> failure.todo().isEmpty())
+                .ifPresent(
+                        sentence -> parts.add(new Part(rule.map(Message::label).orElse("the page"), sentence)));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));
         if (!failure.awkward().isEmpty() && failure.todo().isEmpty()) {

@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.TestListingLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +180,7 @@ public record KitFolder(Path root) {
 
     /** Which checks each mutant of that lab fails; it need not exist. */
     public Path failures(Lab lab) {
-        return rootOf(lab).resolve("mutants/failures/" + lab + ".txt");
+        return rootOf(lab).resolve("mutants/failures/" + lab + (lab.marking() == Marking.PAGE ? "-page" : "") + ".txt");
     }
 
     /** Where mutants of that lab are written: with a course, never into the kit. A learners' kit has none. */

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,9 @@ public record CourseSummary(Lab lab, Lab card) {
         if (lab.passMark() != card.passMark()) {
             lines.add("pass mark: " + lab.passMark());
         }
-        if (!lab.terms().rules()) {
+        if (lab.marking() == Marking.PAGE) {
+            lines.add("rules: page, so the properties of the first page share the points");
+        } else if (lab.marking() == Marking.ESSENTIAL) {
             lines.add("rules: false, so essential checks decide the points");
         }
         lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("highest final mark without a pass: " + cap));
@@ -65,7 +68,7 @@ public record CourseSummary(Lab lab, Lab card) {
     /** Effects of {@code rules: false} that the instructor probably does not want, a sentence each. */
     public List<String> warnings() {
         List<String> lines = new ArrayList<>();
-        if (lab.terms().rules()) {
+        if (lab.marking() != Marking.ESSENTIAL) {
             return lines;
         }
         CheckCatalogue catalogue = CheckCatalogue.unverified(lab);

@@ -43,4 +43,9 @@ public record Finding(String promise, boolean kept, String detail, List<Flaw> fl
     public Finding blaming(Path file, String advice) {
         return kept ? this : new Finding(promise, false, detail, List.of(new Flaw(file, advice)));
     }
+
+    /** This finding, as one about a course with that setting. */
+    public Finding under(String setting) {
+        return new Finding("with \"" + setting + "\", " + promise, kept, detail, flaws, isAdvice);
+    }
 }

@@ -1,9 +1,11 @@
 package gossipkit.grading.instructor.batch;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  * @param mutants as in {@link JobKind}
  * @param dropped the ids of the tasks and checks that the course of the batch does not grade
  * @param java the release that the course of the batch sets
+ * @param byPage whether the course of the batch sets {@code rules: page}
  * @param failures why it has failed in the queue, by the name of the worker
  */
 public record GradeRequest(
@@ -27,9 +30,10 @@ public record GradeRequest(
         Optional<String> mutants,
         List<String> dropped,
         JavaRelease java,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byPage,
         SortedMap<String, String> failures) {
 
-    /** Jobs of earlier releases of the kit may lack {@code dropped}, {@code java} and {@code failures}. */
+    /** Jobs of earlier releases of the kit may lack the components from {@code dropped} on. */
     public GradeRequest {
         dropped = dropped == null ? List.of() : dropped;
         java = java == null ? JavaRelease.DEFAULT : java;
@@ -43,20 +47,21 @@ public record GradeRequest(
             SortedMap<String, String> files,
             Optional<String> mutants,
             List<String> dropped,
-            JavaRelease java) {
-        this(key, lab, files, mutants, dropped, java, new TreeMap<>());
+            JavaRelease java,
+            boolean byPage) {
+        this(key, lab, files, mutants, dropped, java, byPage, new TreeMap<>());
     }
 
     /** This request after that worker has failed at it. */
     GradeRequest failedOn(String worker, String reason) {
         SortedMap<String, String> all = new TreeMap<>(failures);
         all.put(worker, reason);
-        return new GradeRequest(key, lab, files, mutants, dropped, java, all);
+        return new GradeRequest(key, lab, files, mutants, dropped, java, byPage, all);
     }
 
     /** What to grade. The worker's own {@code course.yaml}, if it has one, plays no part. */
     public Lab labToGrade() {
-        return Labs.whole(lab).without(dropped).with(java);
+        return Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
     }
 
     /** Its kind of task in the queue, see {@link GradeQueue#taskName}. */

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -97,7 +98,8 @@ public final class Job {
                 sources.files(),
                 kind.mutants(),
                 kind.dropped(),
-                kind.lab().java());
+                kind.lab().java(),
+                kind.lab().marking() == Marking.PAGE);
     }
 
     /** It could be read when the batch began, so nothing that is wrong now is its author's mistake. */

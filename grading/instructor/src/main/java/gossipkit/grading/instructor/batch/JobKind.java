@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -30,7 +31,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return mutants.isPresent() ? submission.readTests(lab) : submission.read(lab);
     }
 
-    /** For {@link GradeKey#sources}: hashes the files, the Java release, and the mutants or the dropped tasks. */
+    /** For {@link GradeKey#sources}: hashes the files, the Java release, and the mutants or which checks run. */
     public String hash(SubjectSources sources) {
         String files = GradeKey.hash(sources);
         return mutants.map(hash -> new Sha256()
@@ -57,11 +58,11 @@ public record JobKind(Lab lab, Optional<String> mutants) {
     }
 
     private String hash(String files, List<String> dropped) {
-        return dropped.isEmpty() && lab.java() == JavaRelease.DEFAULT
+        return dropped.isEmpty() && lab.java() == JavaRelease.DEFAULT && lab.marking() != Marking.PAGE
                 ? files
                 : new Sha256()
                         .addPart(files)
-                        .addPart(dropped + lab.java().suffix())
+                        .addPart(dropped + lab.java().suffix() + lab.marking().suffixOfChecks())
                         .hex();
     }
 

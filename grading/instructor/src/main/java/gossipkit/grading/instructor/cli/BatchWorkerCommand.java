@@ -80,8 +80,8 @@ final class BatchWorkerCommand extends Subcommand {
 
     private BatchWorker worker() {
         Map<String, Grader> made = new HashMap<>();
-        Function<Lab, Grader> graders = lab ->
-                made.computeIfAbsent(lab + " " + lab.java() + lab.terms().dropped(), first -> equipment.grader(lab));
+        Function<Lab, Grader> graders = lab -> made.computeIfAbsent(
+                lab + " " + lab.java() + lab.marking() + lab.terms().dropped(), first -> equipment.grader(lab));
         TestsWorker tests = new TestsWorker(equipment.kit(), this::sandboxForTests);
         if (isolation.insideGrader()) {
             return new BatchWorker(equipment.loader(), Isolation.NONE, graders, tests::grade);

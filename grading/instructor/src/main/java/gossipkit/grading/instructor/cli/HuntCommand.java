@@ -12,6 +12,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
@@ -120,7 +121,8 @@ final class HuntCommand extends Subcommand {
             unsafe.check(tests.box(), true);
             HuntMarker marker = new HuntMarker(
                     hunt.task(),
-                    equipment.outcomes(lab),
+                    // The bugs break the detailed rules, which a short lab might not notice.
+                    equipment.outcomes(lab.with(Marking.RULES)),
                     new OwnTestsGrader(equipment.kit(), lab),
                     subjects,
                     tests,

@@ -31,7 +31,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
             return KnownMistakes.absent(noMutants.getMessage());
         }
         // Uses the lab with all tasks, so that recorded and cached results stay valid when a task is dropped.
-        Grader grader = equipment.outcomes(Labs.whole(order.lab().id()));
+        Grader grader = equipment.outcomes(Labs.wholeInMarkingOf(order.lab()));
         MutantRun run = new MutantRun(equipment.subjects(), grader, order.seed().value(), 1);
         Map<String, String> reportNameById = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
         List<String> ids = run.catalogue().base().stream().map(CheckInfo::id).toList();

@@ -10,6 +10,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -126,24 +128,29 @@ final class MutantsCommand extends Subcommand {
         } else if (!lab.allWhole().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
             throw new UsageError("with a course, --record is only for its own labs: name one with --lab");
         }
+        List<Lab> labs = lab.allWhole().stream()
+                .flatMap(one -> Stream.concat(Stream.of(one), one.byPage().stream()))
+                .toList();
         if (ActiveCourse.folder().isEmpty()) {
             // A batch trusts the reference of a kit's lab that matches its record.
             Seed seed = Seed.of(FailureRecord.SEED);
-            lab.allWhole().forEach(one -> new ReferenceGuard(equipment, terminal, one, seed).require(true));
+            labs.forEach(one -> new ReferenceGuard(equipment, terminal, one, seed).require(true));
         }
-        lab.allWhole().forEach(this::record);
+        labs.forEach(this::record);
         return ExitStatus.OK;
     }
 
     private void record(Lab one) {
-        List<KnownMutant> mutants = KnownMutants.of(one, equipment.mutants().get());
+        List<KnownMutant> all = KnownMutants.of(one, equipment.mutants().get());
+        List<KnownMutant> mutants = one.marking() == Marking.PAGE ? KnownMutants.ofBase(all) : all;
+        Path file = equipment.kit().failures(one);
         int graded;
         try (ProgressLine progress = terminal.progress("mutants of " + one)) {
-            graded = FailureRecord.committed(equipment.kit().failures(one), seeds.explainedRun(equipment, one))
+            graded = FailureRecord.committed(file, seeds.explainedRun(equipment, one))
                     .update(mutants, progress);
         }
-        terminal.println(
-                "mutants/failures/" + one + ".txt: " + (mutants.size() - graded) + " unchanged, " + graded + " graded");
+        terminal.println("mutants/failures/" + file.getFileName() + ": " + (mutants.size() - graded) + " unchanged, "
+                + graded + " graded");
     }
 
     /** The files of the flagship have no lab in their names. */

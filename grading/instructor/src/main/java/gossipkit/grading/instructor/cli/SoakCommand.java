@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.instructor.review.Soak;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -25,9 +26,13 @@ final class SoakCommand extends Subcommand {
     @Option(names = "--variant", paramLabel = "NAME", description = "Grade this correct variant instead.")
     private Optional<String> variant = Optional.empty();
 
+    @Option(names = "--marking", paramLabel = "NAME", description = "Which checks to run.")
+    private Marking marking = Marking.RULES;
+
     @Override
     protected ExitStatus execute() {
-        Soak soak = new Soak(equipment.subjects(), equipment.outcomes(Labs.whole(lab)), first, count);
+        Soak soak = new Soak(
+                equipment.subjects(), equipment.outcomes(Labs.whole(lab).with(marking)), first, count);
         soak.here(variant, terminal::println);
         return ExitStatus.OK;
     }

@@ -11,6 +11,7 @@ import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.batch.GradeQueue;
@@ -161,13 +162,14 @@ public final class EarlierQueue {
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();
-        Lab graded = Labs.whole(lab).without(dropped).with(java);
+        boolean byPage = job.path("byPage").asBoolean();
+        Lab graded = Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
         GradeKey key = new GradeKey(
                 sources,
                 Fingerprint.ofSuite(lab, true),
                 seed,
                 job.at("/key/isolation").asText());
-        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java));
+        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java, byPage));
     }
 }

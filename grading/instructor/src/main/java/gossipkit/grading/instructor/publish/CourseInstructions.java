@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ final class CourseInstructions {
     private static final Pattern MARKING_HEADING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
     private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
 
+    private static final Pattern GUIDE =
+            Pattern.compile("\\[(The guide|Le guide|GUIDE\\.md)]\\(GUIDE\\.md\\)[^.]*\\.[ \\n]");
+
     private final Lab lab;
     private final Lab defaults;
 
@@ -68,8 +72,8 @@ final class CourseInstructions {
         if (!lab.items().equals(defaults.items())) {
             text = POINTS_SUM.matcher(text).replaceAll("");
         }
-        if (!lab.terms().rules()) {
-            text = withRulesAsAdvice(text, words);
+        if (lab.marking().isShort()) {
+            text = forShortLab(text, words);
         } else if (changesMarking()) {
             // With other points or another pass mark, a pass may need rules too.
             text = ENOUGH_TO_PASS.matcher(text).replaceAll("$2");
@@ -86,9 +90,10 @@ final class CourseInstructions {
         if (name.startsWith("README") && !summary(words).isEmpty()) {
             return addBelow(TITLE, text, summary(words));
         }
-        return name.equals("GUIDE.md") && (changesMarking() || !lab.terms().rules())
-                ? addBelow(TITLE, text, Words.SAMPLES)
-                : text;
+        if (name.equals("GUIDE.md") && lab.marking().isShort()) {
+            return addBelow(TITLE, text, Words.NO_GUIDE);
+        }
+        return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
     }
 
     /** What the course sets, as a paragraph; empty if it sets nothing. */
@@ -97,13 +102,21 @@ final class CourseInstructions {
         return summary.isEmpty() ? "" : "> " + summary + "\n\n";
     }
 
-    /** Rewrites or removes the sentences which say that rules earn points, and the hours that the rules take. */
-    private static String withRulesAsAdvice(String page, Words words) {
+    /** Rewrites or removes what holds only if all rules earn points: their hours, the guide, and the debrief's start. */
+    private String forShortLab(String page, Words words) {
+        boolean byPage = lab.marking() == Marking.PAGE;
         String text = ENOUGH_TO_PASS.matcher(page).replaceAll("$1" + words.rulesAreAdvice());
         text = HOURS.matcher(text).replaceAll("");
-        text = text.replace("Rules that count", "Rules that are checked")
-                .replace("ègles qui comptent", "ègles contrôlées");
-        return addBelow(MARKING_HEADING, text, words.essentialsOnly());
+        text = GUIDE.matcher(text).replaceAll("");
+        text = text.replace("exercise/" + lab + "/GUIDE.md", "exercise/" + lab + "/README.md")
+                .replace("Your class keeps all rules. This page shows what follows from them", Words.DEBRIEF)
+                .replace("Rules that count", byPage ? "Rules in detail" : "Rules that are checked")
+                .replace("ègles qui comptent", byPage ? "ègles en détail" : "ègles contrôlées");
+        return addBelow(MARKING_HEADING, text, noteOnMarking(words));
+    }
+
+    private String noteOnMarking(Words words) {
+        return lab.marking() == Marking.PAGE ? words.byPage() : words.essentialsOnly();
     }
 
     /** Rewrites or removes the sentences which say that a classic mistake counts, if the course waives it. */
@@ -181,8 +194,11 @@ final class CourseInstructions {
         if (lab.passMark() != defaults.passMark()) {
             lines.add(words.passMark().formatted(lab.passMark()));
         }
-        if (!lab.terms().rules()) {
-            lines.add(words.essentialsOnly());
+        if (lab.marking().isShort()) {
+            lines.add(noteOnMarking(words));
+            if (!lab.hours().equals(Lab.Hours.UNKNOWN)) {
+                lines.add(words.hours().formatted(lab.hoursInCourse().text().replace(" to ", words.to())));
+            }
         }
         String dropped = defaults.items().stream()
                 .filter(item -> lab.terms().drops(item.id()))
@@ -236,10 +252,20 @@ final class CourseInstructions {
             String and,
             String essentialsOnly,
             String rulesAreAdvice,
+            String byPage,
+            String hours,
+            String to,
             MarkingNotice marking) {
 
         static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
                 + " [The instructions](README.md) have yours.";
+
+        static final String NO_GUIDE = "This guide is for a course that marks by all rules. Yours does not, so you will"
+                + " not get the reports on this page. Start with [the instructions](README.md).";
+
+        static final String DEBRIEF =
+                "Your points did not need all rules, so your results may differ from the answers.\n"
+                        + "This page shows what follows from the rules";
 
         static final Words ENGLISH = new Words(
                 "Course: **%s**",
@@ -260,6 +286,10 @@ final class CourseInstructions {
                 "In your course, a task has all its points if its essential checks pass, and otherwise none. Other failed checks"
                         + " are advice, unless they prevent a pass.",
                 "In your course, the rules after it earn no points.",
+                "In your course, the statements of the first page take the place of the detailed rules. All 100 points"
+                        + " need only that page.",
+                "Time (estimated): %s hours",
+                " to ",
                 MarkingNotice.ENGLISH);
 
         static final Words FRENCH = new Words(
@@ -283,6 +313,10 @@ final class CourseInstructions {
                 "Dans votre cours, une tâche a tous ses points si ses contrôles essentiels réussissent, et sinon aucun."
                         + " Les autres échecs sont des conseils, sauf s'ils empêchent de réussir.",
                 "Dans votre cours, les règles qui la suivent ne rapportent pas de points.",
+                "Dans votre cours, les énoncés de la première page remplacent les règles détaillées. Cette page suffit"
+                        + " pour les 100 points.",
+                "Durée (estimée) : %s heures",
+                " à ",
                 MarkingNotice.FRENCH);
     }
 }

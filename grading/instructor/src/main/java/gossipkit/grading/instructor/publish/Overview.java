@@ -56,7 +56,8 @@ record Overview(HandoutFiles files) {
 
     private Optional<String> guide(Lab lab) {
         return Optional.of("exercise/" + lab + "/GUIDE.md")
-                .filter(files.ofKit()::containsKey)
+                .filter(page ->
+                        files.ofKit().containsKey(page) && !lab.marking().isShort())
                 .map("[the guide](%s)"::formatted);
     }
 
@@ -67,7 +68,7 @@ record Overview(HandoutFiles files) {
                         lab,
                         lab.title(),
                         file,
-                        lab.hours().text(),
+                        lab.hoursInCourse().text(),
                         lab.terms()
                                 .deadline()
                                 .map(time -> ", due **" + MarkdownText.escape(time) + "**")

@@ -49,6 +49,7 @@ public final class LabReview {
             return reportUngradable();
         }
         verification(checks.get(), seeds).run(this::report, progress);
+        reviewFirstPage(seeds);
         standard.reviewExtras(equipment, checks.get(), this::report, progress);
         return passed;
     }
@@ -65,6 +66,14 @@ public final class LabReview {
         }
         verification(checks.get(), seeds).runQuickly(this::report, progress);
         return passed;
+    }
+
+    private void reviewFirstPage(int seeds) {
+        Optional<Lab> byPage = lab.byPage();
+        if (byPage.isPresent() && report(FirstPageReview.review(kit, byPage.get()))) {
+            verification(equipment.checks().apply(byPage.get()), seeds)
+                    .runOnFirstPage(finding -> report(finding.under("rules: page")), progress);
+        }
     }
 
     private boolean runsInSandbox(CheckCatalogue checks) {

@@ -174,7 +174,7 @@ final class LabYamlReview {
         }
     }
 
-    private static Optional<String> problemOfCountOrWording(List<String> hints) {
+    static Optional<String> problemOfCountOrWording(List<String> hints) {
         if (hints.size() != HINTS || Set.copyOf(hints).size() != HINTS) {
             return Optional.of(
                     "needs three different hints, and has " + Set.copyOf(hints).size());

@@ -197,8 +197,8 @@ public final class Soak {
     }
 
     private List<String> part(Optional<String> variant, long first, int count, Runnable oneMore) {
-        List<String> command =
-                new ArrayList<>(List.of("soak", lab.id(), Long.toString(first), Integer.toString(count)));
+        List<String> command = new ArrayList<>(
+                List.of("soak", lab.id(), Long.toString(first), Integer.toString(count), "--marking=" + lab.marking()));
         variant.ifPresent(name -> command.add("--variant=" + name));
         Program worker = new Program(KitProcess.command(List.of(), command)).showingErrors();
         List<String> lines = new ArrayList<>();

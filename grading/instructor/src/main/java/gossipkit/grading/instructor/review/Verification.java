@@ -93,13 +93,7 @@ public final class Verification {
      * @throws GraderFault if a promise could not be examined
      */
     public void run(Consumer<Finding> listener, Consumer<String> progress) {
-        List<Supplier<Finding>> all = new ArrayList<>(List.of(this::reference, this::starter));
-        if (!Samples.folders(subjects.kit().trivial(lab)).isEmpty()) {
-            all.add(this::trivialSubjects);
-        }
-        if (!Samples.folders(subjects.kit().variants(lab)).isEmpty()) {
-            all.add(() -> soak.variants(doing));
-        }
+        List<Supplier<Finding>> all = examinationsOfSamples();
         all.add(() -> kills.killed(mutants, "each mutant", doing));
         if (!lab.classicMistakes().isEmpty()) {
             all.add(kills::classicMistakes);
@@ -108,13 +102,46 @@ public final class Verification {
         run(all, listener, progress);
     }
 
+    /** As {@link #run}, for the properties of a first page. They need not kill each mutant. */
+    void runOnFirstPage(Consumer<Finding> listener, Consumer<String> progress) {
+        List<Supplier<Finding>> all = examinationsOfSamples();
+        all.add(this::classicMutantsDoNotPass);
+        run(all, listener, progress);
+    }
+
+    private List<Supplier<Finding>> examinationsOfSamples() {
+        List<Supplier<Finding>> all = new ArrayList<>(List.of(this::reference, this::starter));
+        if (!Samples.folders(subjects.kit().trivial(lab)).isEmpty()) {
+            all.add(this::trivialSubjects);
+        }
+        if (!Samples.folders(subjects.kit().variants(lab)).isEmpty()) {
+            all.add(() -> soak.variants(doing));
+        }
+        return all;
+    }
+
+    private List<KnownMutant> classicMutants() {
+        return mutants.stream()
+                .filter(mutant -> mutant.origin().equals("sheet"))
+                .toList();
+    }
+
+    private Finding classicMutantsDoNotPass() {
+        List<String> passing = classicMutants().stream()
+                .filter(mutant -> outcomes.grade(load(subjects.mutant(mutant)), SEED, Optional.empty())
+                        .passed())
+                .map(KnownMutant::id)
+                .toList();
+        String detail = passing.isEmpty() ? classicMutants().size() + " of them" : "but " + String.join(", ", passing);
+        return new Finding("no mutant with a classic mistake passes", passing.isEmpty(), detail)
+                .blaming(subjects.kit().card(lab), "a check that finds the mistake must not be listed below without");
+    }
+
     /**
      * As {@link #run}, but only what shows that the kit works on this machine: reference, starter, classic mistakes.
      */
     public void runQuickly(Consumer<Finding> listener, Consumer<String> progress) {
-        List<KnownMutant> ofSheet = mutants.stream()
-                .filter(mutant -> mutant.origin().equals("sheet"))
-                .toList();
+        List<KnownMutant> ofSheet = classicMutants();
         Supplier<Finding> killed = () -> kills.killed(ofSheet, "each mutant with a classic mistake", doing);
         run(
                 ofSheet.isEmpty()

@@ -33,7 +33,7 @@ public final class Result {
 
     /** What follows the points in the headline. It is true of wrong code and of missing code. */
     public static Optional<String> explanation(GradeReport report) {
-        if (namesMistakes(report) || report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
+        if (blamesTasks(report) || report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
             return whyNotPassed(report);
         }
         Optional<String> next = report.diagnosis()
@@ -46,7 +46,7 @@ public final class Result {
 
     /** The classic mistakes or the guarantee that prevent a pass which the points would allow. */
     public static Optional<String> whyNotPassed(GradeReport report) {
-        if (namesMistakes(report)) {
+        if (blamesTasks(report)) {
             return Optional.of(mistakesByTask(report).entrySet().stream()
                     .map(task -> "Task " + task.getKey().task() + " prevents a pass: "
                             + task.getValue().stream()
@@ -82,6 +82,14 @@ public final class Result {
 
     private static boolean namesMistakes(GradeReport report) {
         return !report.classicMistakes().isEmpty() && (report.hasEnoughPoints() || isOfOneTask(report));
+    }
+
+    /** Whether the headline names the tasks of the mistakes. It does not if an earlier task may cause their symptoms. */
+    private static boolean blamesTasks(GradeReport report) {
+        return namesMistakes(report)
+                && report.diagnosis().nextTask().stream()
+                        .flatMap(task -> task.failures().stream())
+                        .anyMatch(CheckReport::showsClassicMistake);
     }
 
     /** Each mistake under the task that shows it best, in the order of the failures. */
