@@ -71,7 +71,9 @@ public final class GossipProtocol implements MembershipProtocol {
     public List<GossipAction> handleMessage(Address from, GossipMessage message) {
         // TODO 1: merge the claims of the message, report each change of state, and answer a SyncRequest.
         // TODO 3: answer a Ping, ping the target of a PingReq, and forward its Ack.
+        // TODO 4: let the target's Ack end the probe that tick has begun.
         // TODO 6: refute a claim that you are SUSPECT, DEAD or LEFT, and tell the sender.
+        // TODO 7: tell a suspect or a DEAD member what you believe of it, and remember the dead.
         throw new UnsupportedOperationException("TODO 1: handleMessage");
     }
 
@@ -80,7 +82,7 @@ public final class GossipProtocol implements MembershipProtocol {
     public List<GossipAction> handleTimer(String name) {
         // TODO 4: if no Ack has come probeInterval after the Ping, make the target SUSPECT.
         // TODO 5: before that, at probeTimeout, send a PingReq to indirectProbes random ALIVE others.
-        // TODO 7: if a suspect has not refuted in time, make it DEAD. Tell suspects and the dead what you believe.
+        // TODO 7: if a suspect has not refuted in time, make it DEAD.
         throw new UnsupportedOperationException("TODO 4: handleTimer");
     }
 

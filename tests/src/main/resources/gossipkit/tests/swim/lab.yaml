@@ -1864,15 +1864,15 @@ page:
         - After a refutation, put your claim first into the Ack. If you send no Ack or Sync, send the sender a Gossip
           with it.
     refutation.a-refutation-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - Does your own new claim get into the queue when you refute?
         - The sender alone has heard the refutation. The others learn it from your Pings.
         - Store and queue in one method, and use it for your own claim too.
     refutation.a-claim-that-you-hear-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - Does a claim that wins get into your queue, and do your Pings carry the queue?
         - Queue it whatever its state is, also if only the incarnation changes. It replaces a queued claim about the
@@ -1880,21 +1880,21 @@ page:
         - Keep a map from each member to the number of sends. Put 0 when you store a claim, and fill each Ping with the
           lowest counts.
     refutation.a-new-member-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - Does the claim of a member that you did not know get into your queue?
         - "Check both branches of your merge: for a known member, and for an unknown one."
         - Store and queue in one method, and use it for every claim that changes the view.
     refutation.a-newer-claim-replaces-the-queued-one:
-      says: queue each claim that changes your view, your own too. It replaces an older one
+      says: queue each claim that changes your view, your own too. It replaces the member's older one
       hints:
         - Why does this message carry a claim that you do not believe any more?
         - "The queue needs at most one claim for each member: the one in your view."
         - Keep the queue in a map by member, so that a new claim overwrites the old one.
     refutation.your-suspicion-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - When your own probe makes a member SUSPECT, does that claim get into the queue?
         - A change that you make yourself is news too, and not only for the suspect.
@@ -1929,8 +1929,8 @@ page:
         - A claim that equals the one in your view does not supersede it, and so changes nothing.
         - Start a timer only when a SUSPECT claim wins. Leave it alone when you hear that claim again.
     dead_transition.a-death-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - When your timer makes a member DEAD, does that claim get into the queue?
         - A change that you make yourself is news too. The member stays in your view, so its claim can still be sent.
@@ -1942,9 +1942,9 @@ page:
         - The time is config.deadRetention(), from the member's death. When you forget it, remove it from the queue too.
         - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
     dead_transition.each-ping-and-ack-tells-the-suspect:
-      says: Put a suspicion into each Ping and Ack to the suspect, so that it can refute
+      says: Put a suspicion into each Ping and Ack to the suspect, relayed ones too, so that it can refute
       hints:
-        - Does this message carry the suspicion, even if the queue has dropped it, or is full of other news?
+        - Does this message carry the suspicion, even if you only relay it, or the queue has dropped the claim?
         - This holds for your own Pings and Acks, and for those that you relay.
         - Build all Pings and Acks in one place. If the receiver is SUSPECT in your view, put that claim before the
           queued ones.
@@ -1976,14 +1976,14 @@ page:
         - Shuffle the candidates with Collections.shuffle(list, new Random(random.nextLong())) before you take the first
           ones.
     metadata_propagation.new-metadata-is-passed-on:
-      says: From task 6, queue each claim that changes your view, your own too. It replaces an older one. Each Ping
-        carries queued claims
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
       hints:
         - Does your new claim get into the queue, and stay there until it has really been sent?
         - The announcement reaches only a few members, or nobody. The others learn of it from your Pings.
         - Queue your claim in updateMetadata. Count a send only for a message that has a receiver.
     metadata_propagation.news-that-does-not-fit-waits:
-      says: Each Ping carries queued claims, best the least-sent
+      says: Each Ping carries queued claims, up to maxPiggyback, best the least-sent
       hints:
         - A message has room for few claims. What happens to those that do not fit?
         - They stay queued, and a send counts only for the claims that the message really carries.
@@ -2035,7 +2035,7 @@ page:
         - Choose the claims of all messages in one method. List the urgent ones first, then the queue, and cut the list
           at the limit.
     fanout_limit.a-refutation-has-priority:
-      says: Only a Sync carries more than maxPiggyback claims. A refutation has priority
+      says: Only a Sync carries more than maxPiggyback claims. In an answer, your refutation goes first
       hints:
         - The Ack has room for one claim. Which one does your class choose?
         - "Two claims are urgent here: your refutation, and your suspicion of the sender."

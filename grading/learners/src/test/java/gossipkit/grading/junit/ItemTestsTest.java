@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -332,5 +333,21 @@ class ItemTestsTest {
                 .allSatisfy(thrown -> assertThat(thrown)
                         .isInstanceOf(TestAbortedException.class)
                         .hasMessageContaining("advice: "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stale-claims-bump, dead_transition", "keeps-probing-after-leave, leave"})
+    void withThePagesPropertiesTheRedTestsAreTheFailuresOfTheGrade(String mutant, String task) throws Ungradable {
+        Lab lab = CourseLabs.of("swim", "rules: page");
+        SubjectSources code = new SubjectSources(
+                "swim", lab, new Subjects().find("mutant:" + mutant).files());
+        SubjectLoader loader = starter -> new Subjects().load(code);
+        ItemTests tests = new ItemTests(new Subjects().starter(lab), loader, CheckCatalogue.of(lab), grades());
+        GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(loader.load(code), 1, lab.item(task));
+
+        assertThat(outcomes(tests, task, true))
+                .filteredOn(CheckFailure.class::isInstance)
+                .hasSameSizeAs(report.failures());
     }
 }

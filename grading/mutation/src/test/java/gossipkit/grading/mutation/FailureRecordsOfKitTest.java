@@ -9,6 +9,7 @@ import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -39,8 +40,12 @@ class FailureRecordsOfKitTest {
         return Checkout.chosenLabs();
     }
 
+    static Stream<Lab> labsInEachMarking() {
+        return labs().flatMap(Lab::withEachSetOfChecks);
+    }
+
     @ParameterizedTest
-    @MethodSource("labs")
+    @MethodSource("labsInEachMarking")
     @Tag("exhaustive")
     @Tag("release")
     void isUpToDate(Lab lab) {
@@ -48,9 +53,7 @@ class FailureRecordsOfKitTest {
 
         int stale = record.missing(mutants).size();
         assertThat(stale)
-                .withFailMessage(
-                        "mutants/failures/%s.txt is stale for %d of %d mutants: run %s",
-                        lab, stale, mutants.size(), command(lab))
+                .withFailMessage("%s is stale for %d of %d mutants: run %s", file, stale, mutants.size(), command(lab))
                 .isZero();
     }
 
@@ -98,6 +101,9 @@ class FailureRecordsOfKitTest {
         run = new MutantRun(kit.subjects(), grader, FailureRecord.SEED, 1);
         record = FailureRecord.committed(file, run);
         mutants = KnownMutants.of(lab, kit.mutants().get());
+        if (lab.marking() == Marking.PAGE) {
+            mutants = KnownMutants.ofBase(mutants);
+        }
         assertThat(mutants).isNotEmpty();
     }
 

@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FairnessTest {
 
     private static final int TASKS_OF_A_PASS = 7;
+    private static final Lab BY_PAGE = Swim.LAB.byPage().orElseThrow();
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("designs", "")).asPredicate();
@@ -133,13 +134,31 @@ class FairnessTest {
         Map<Choice, String> design = Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms");
         SuiteSettings moreCpuTime = new SuiteSettings(Duration.ofMinutes(2), 0, false);
 
-        assertThat(gradeFairly(design, 1, moreCpuTime).passed()).isTrue();
+        assertThat(gradeFairly(Swim.LAB, design, 1, moreCpuTime).passed()).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("eachOption")
     void eachOptionGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(design, seed).score()).isEqualTo(Points.of(100));
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachOption")
+    void eachOptionKeepsTheFirstPage(Map<Choice, String> design, int seed) throws Ungradable {
+        assertThat(gradeFairly(BY_PAGE, design, seed, SuiteSettings.outcomesOnly())
+                        .score())
+                .isEqualTo(Points.of(100));
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachPair")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachPairOfOptionsKeepsTheFirstPageInItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
+        assertThat(gradeFairly(BY_PAGE, design, seed, SuiteSettings.outcomesOnly())
+                        .passed())
+                .isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
     }
 
     @ParameterizedTest
@@ -151,14 +170,14 @@ class FairnessTest {
     }
 
     private static GradeReport gradeFairly(Map<Choice, String> design, int seed) throws Ungradable {
-        return gradeFairly(design, seed, SuiteSettings.outcomesOnly());
+        return gradeFairly(Swim.LAB, design, seed, SuiteSettings.outcomesOnly());
     }
 
-    private static GradeReport gradeFairly(Map<Choice, String> design, int seed, SuiteSettings settings)
+    private static GradeReport gradeFairly(Lab lab, Map<Choice, String> design, int seed, SuiteSettings settings)
             throws Ungradable {
-        try (LoadedSubject subject = new Subjects().load(sources(design))) {
-            GradeReport report =
-                    new Grader(CheckCatalogue.of(Swim.LAB), settings).grade(subject, seed, Optional.empty());
+        try (LoadedSubject subject = new Subjects()
+                .load(new SubjectSources("design", lab, sources(design).files()))) {
+            GradeReport report = new Grader(CheckCatalogue.of(lab), settings).grade(subject, seed, Optional.empty());
             assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
             assertThat(accusations(report, lastTask(design)))
                     .map(check ->

@@ -66,10 +66,11 @@ class ClassicFormsTest {
     }
 
     static Stream<Arguments> forms() {
-        return labs().flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
-                .map(file -> file.getFileName().toString())
-                .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
-                .map(name -> Arguments.of(lab, name)));
+        return labs().flatMap(Lab::withEachSetOfChecks)
+                .flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
+                        .map(file -> file.getFileName().toString())
+                        .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
+                        .map(name -> Arguments.of(lab, name)));
     }
 
     @ParameterizedTest
@@ -81,7 +82,7 @@ class ClassicFormsTest {
 
         for (long seed = 1; seed <= SEEDS; seed++) {
             List<String> named = lettersNamed(subject, seed);
-            System.out.println(lab + "/" + form + ", seed " + seed + ": " + named);
+            System.out.println(lab + "/" + form + lab.marking().suffix() + ", seed " + seed + ": " + named);
             if (letter.equals("NONE")) {
                 assertThat(named).as("%s with seed %d", form, seed).isEmpty();
             } else {

@@ -64,9 +64,11 @@ final class Offer {
     /** Each check, as {@code LAB/ID}. */
     static List<String> checks() {
         return Labs.all().stream()
+                .flatMap(Lab::withEachSetOfChecks)
                 .flatMap(lab -> CheckCatalogue.of(lab).checks().stream())
                 .filter(check -> !check.hidden())
                 .map(check -> check.lab() + "/" + check.id())
+                .distinct()
                 .sorted()
                 .toList();
     }
@@ -77,6 +79,7 @@ final class Offer {
      */
     static List<CheckInfo> directChecks() {
         return Labs.all().stream()
+                .flatMap(Lab::withEachSetOfChecks)
                 .map(CheckCatalogue::of)
                 .flatMap(catalogue -> Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream()))
                 .filter(check -> !check.hidden() && !check.isPlain())

@@ -15,8 +15,8 @@ import static gossipkit.tests.swim.page.Steps.member;
 import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;

@@ -124,6 +124,11 @@ public record Lab(
         return terms.marking();
     }
 
+    /** This lab, and then this lab as its first page marks it, if that has properties. */
+    public Stream<Lab> withEachSetOfChecks() {
+        return Stream.concat(Stream.of(this), byPage().stream());
+    }
+
     /** This lab as its first page marks it; empty if that page has no properties. */
     public Optional<Lab> byPage() {
         return page.map(any -> with(Marking.PAGE));

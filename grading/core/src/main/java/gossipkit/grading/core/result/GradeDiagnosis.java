@@ -115,7 +115,9 @@ public record GradeDiagnosis(GradeReport report) {
         boolean showsClassic = FailureGroup.checksOf(groups).stream().anyMatch(CheckReport::showsClassicMistake);
         if (report.hasEnoughPoints() && showsClassic
                 || !causesOfUnmetGuarantees().isEmpty()) {
-            return Optional.of(groups.get(0).item());
+            return report.lab().marking() == Marking.PAGE
+                    ? nextTaskAmong(report.items(), groups)
+                    : Optional.of(groups.get(0).item());
         }
         if (leadingGuarantee().filter(guarantee -> !guarantee.isUnwritten()).isPresent()) {
             return Optional.empty();

@@ -40,6 +40,7 @@ class CheckCatalogueTest {
                 Set.of(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
                 CourseTerms.NONE,
                 JavaRelease.DEFAULT);
         assertThatThrownBy(() -> CheckCatalogue.of(lab))

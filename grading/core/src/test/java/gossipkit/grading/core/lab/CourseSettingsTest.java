@@ -176,4 +176,25 @@ public class CourseSettingsTest {
                 .isThrownBy(() -> LabCard.read(CardNode.read("lab.yaml", card), ProjectJar.of(Map.of())))
                 .withMessageMatching("lab.yaml, line \\d+: points must be at least 1.*course.yaml.*");
     }
+
+    @Test
+    void onlyALabWithPropertiesForItsFirstPageIsMarkedByThem() {
+        assertThat(set("swim", "labs: {swim: {rules: page}}").marking()).isEqualTo(Marking.PAGE);
+        assertThatThrownBy(() -> set("versions", "labs: {versions: {rules: page}}"))
+                .hasMessageContainingAll("cannot be page", "versions", "write false");
+        assertThatThrownBy(() -> set("swim", "labs: {swim: {rules: pages}}"))
+                .hasMessageContaining("must be true, false or page");
+    }
+
+    @Test
+    void aDroppedCheckMustBeOneOfTheMarking() {
+        String property = "leave.leaving-is-announced";
+
+        assertThat(set("swim", "labs: {swim: {rules: page, dropChecks: [" + property + "]}}")
+                        .terms()
+                        .droppedChecks())
+                .containsExactly(property);
+        assertThatThrownBy(() -> set("swim", "labs: {swim: {rules: page, dropChecks: [leave.any-history]}}"))
+                .hasMessageContaining("no visible check of this lab with \"rules: page\"");
+    }
 }

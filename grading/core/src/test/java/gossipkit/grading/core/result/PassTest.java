@@ -231,6 +231,7 @@ class PassTest {
                 Set.of(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
                 CourseTerms.NONE,
                 JavaRelease.DEFAULT);
     }

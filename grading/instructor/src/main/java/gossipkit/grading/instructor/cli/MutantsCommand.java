@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -128,9 +127,8 @@ final class MutantsCommand extends Subcommand {
         } else if (!lab.allWhole().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
             throw new UsageError("with a course, --record is only for its own labs: name one with --lab");
         }
-        List<Lab> labs = lab.allWhole().stream()
-                .flatMap(one -> Stream.concat(Stream.of(one), one.byPage().stream()))
-                .toList();
+        List<Lab> labs =
+                lab.allWhole().stream().flatMap(Lab::withEachSetOfChecks).toList();
         if (ActiveCourse.folder().isEmpty()) {
             // A batch trusts the reference of a kit's lab that matches its record.
             Seed seed = Seed.of(FailureRecord.SEED);

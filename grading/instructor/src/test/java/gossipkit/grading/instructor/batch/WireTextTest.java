@@ -39,7 +39,8 @@ class WireTextTest {
                 new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")),
                 Optional.of("mutants"),
                 List.of("leave"),
-                JavaRelease.JAVA_21);
+                JavaRelease.JAVA_21,
+                /* byPage= */ true);
 
         assertThat(WireText.of(request)).doesNotContain("\n", "\r");
         assertThat(WireText.read(WireText.of(request), GradeRequest.class)).isEqualTo(request);

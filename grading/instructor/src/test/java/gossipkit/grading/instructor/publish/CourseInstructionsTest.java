@@ -150,4 +150,23 @@ class CourseInstructionsTest {
                 .doesNotContain("enough to pass");
         assertThat(page(Labs.flagship(), "README.fr.md", "rules: false")).contains("ne rapportent pas de points");
     }
+
+    @ParameterizedTest
+    @CsvSource({"swim, page, 2 to 3", "swim, false, 2 to 3", "rumour, false, 2"})
+    void aShortLabHasItsOwnHoursAndNeitherGuideNorClaimsAboutAllRules(String id, String rules, String hours) {
+        Lab card = Labs.whole(id);
+
+        assertThat(page(card, "README.md", "rules: " + rules))
+                .contains("Time (estimated): " + hours + " hours")
+                .doesNotContain("GUIDE.md", "hours for 100 points");
+        assertThat(page(card, "GUIDE.md", "rules: " + rules)).contains("you will not get the reports on this page");
+        assertThat(page(card, "DEBRIEF.md", "rules: " + rules)).doesNotContain("keeps all rules");
+    }
+
+    @Test
+    void theFrenchPageOfAShortLabHasItsHoursAndNoGuide() {
+        assertThat(page(Labs.flagship(), "README.fr.md", "rules: page"))
+                .contains("Durée (estimée) : 2 à 3 heures", "Cette page suffit pour les 100 points")
+                .doesNotContain("GUIDE.md");
+    }
 }

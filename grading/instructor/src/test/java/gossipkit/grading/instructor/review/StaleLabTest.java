@@ -183,6 +183,7 @@ class StaleLabTest {
                 LAB.essential(),
                 hints,
                 LAB.clauses(),
+                LAB.page(),
                 CourseTerms.NONE,
                 JavaRelease.DEFAULT);
     }
