@@ -35,7 +35,7 @@ final class LabsCommand extends Subcommand {
         for (Lab lab : Labs.all()) {
             rows.add(List.of(
                     lab.id(),
-                    lab.hours().text(),
+                    lab.hoursInCourse().text(),
                     LastScores.of(equipment.kit()).find(lab).orElse("-"),
                     lab.title()
                             + lab.terms()

@@ -71,7 +71,7 @@ record ReplayTarget(
                 LearnersView.isNameOfHiddenCheck(run)
                         ? "this kit has no hidden check " + run
                                 + ": only the instructor can replay one, with the --course that the report was graded with"
-                        : "the lab " + lab + " has no check " + run
+                        : "the lab " + lab + " has no check " + run + lab.noteOnMarking(run)
                                 + ": name a check as a report shows it, a token, or last");
     }
 

@@ -66,6 +66,29 @@ class VisibleChecksTest {
     }
 
     @Test
+    void aHandoutThatMarksByThePageRunsTheCheckToo() throws Exception {
+        write("course/course.yaml", "labs: {swim: {rules: page}}");
+        write("course/visible-checks/swim/OwnChecks.java", """
+                package gossipkit.tests.swim;
+
+                @gossipkit.tests.Checks("leave")
+                public class OwnChecks {
+                    @net.jqwik.api.Example
+                    @gossipkit.tests.Check(rules = "L1")
+                    void aLoneMemberMayLeave() {
+                        gossipkit.tests.swim.harness.SoloMember.start().leave();
+                    }
+                }
+                """);
+
+        kit(0, "handout out --lab swim");
+
+        assertThat(locally(1, "grade swim --task leave --json"))
+                .contains("leave.a-lone-member-may-leave", "leave.leaving-is-announced")
+                .doesNotContain("leave.any-history");
+    }
+
+    @Test
     @Tag("weekly")
     void updatesKeepTheHandoutInStepWithTheBatch() throws Exception {
         writeBug("class/ada");

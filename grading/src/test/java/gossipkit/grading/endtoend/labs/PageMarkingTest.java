@@ -12,6 +12,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -22,6 +23,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.instructor.cohort.Entry;
 import gossipkit.grading.mutation.FailureRecord;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.report.text.Paint;
@@ -30,6 +32,7 @@ import gossipkit.grading.report.text.TextReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +167,25 @@ class PageMarkingTest {
                 .startsWith("not passed")
                 .endsWith("Task 2 is next")
                 .doesNotContain("Task 7");
+    }
+
+    @Test
+    void theLimitsNeedNoLeaveThatACourseHasDropped() throws Ungradable {
+        Lab withoutLeave = CourseLabs.of("swim", "rules: page, points: {leave: 0, bootstrap: 10}");
+        String start = "public List<GossipAction> leave() {";
+        String todo = " if (selfId != null) { throw new UnsupportedOperationException(\"TODO 9: leave\"); }";
+
+        assertThat(Result.of(grade(withoutLeave, edited(start, start + todo)))).isEqualTo("passed: 100.0 of 100");
+    }
+
+    @Test
+    void theCohortCountsAFailedPropertyLikeARule() throws Ungradable {
+        GradeReport report = grade(BY_PAGE, subjects.find("mutant:keeps-probing-after-leave"));
+
+        assertThat(Entry.of("ada", "ada", report, Optional.empty(), OptionalLong.empty())
+                        .rules())
+                .map(Rule::sentence)
+                .containsExactly("Afterwards, ticks do nothing");
     }
 
     /** No property has so many members, but the search for a fanout that grows has. */

@@ -98,8 +98,9 @@ public class PageLimitChecks {
             check.accept(member.fire(timer.name()));
         });
         check.accept(member.tick());
-        check.accept(member.updateMetadata("role", "leader"));
-        check.accept(member.leave());
+        // A course may drop tasks 8 and 9, so these two calls may end at their TODOs.
+        check.accept(Actions.ifWritten(() -> member.updateMetadata("role", "leader")));
+        check.accept(Actions.ifWritten(member::leave));
         check.accept(member.receive(NODE2, NODE2.ping(7)));
     }
 }

@@ -17,6 +17,9 @@ public final class ActiveCourse {
     /** Where a jar has the text of {@code course.yaml}. */
     public static final String SETTINGS = "gossipkit/course.yaml";
 
+    /** Where a handout's jar lists the classes that the course adds to the kit's labs, which share that jar. */
+    public static final String ADDED_CLASSES = "META-INF/gossipkit/added-classes.txt";
+
     static final String INDEX = "META-INF/gossipkit/course.properties";
     // The index lists the paths and hashes that CourseBuild has made for the course.
     // These are its keys, and the prefixes of keys that end with the name of a lab.
@@ -28,6 +31,8 @@ public final class ActiveCourse {
     static final String OWN = "own.";
 
     private static final Properties ENTRIES = Resource.properties(text(INDEX).orElse(""));
+    private static final List<String> ADDED_IN_HANDOUT =
+            text(ADDED_CLASSES).orElse("").lines().toList();
 
     private ActiveCourse() {}
 
@@ -78,7 +83,7 @@ public final class ActiveCourse {
 
     /** Whether the class of checks is the course's addition to a lab of the kit. */
     public static boolean adds(String lab, Class<?> type) {
-        return has(type) && !owns(lab);
+        return has(type) && !owns(lab) || ADDED_IN_HANDOUT.contains(type.getName());
     }
 
     public static boolean owns(String lab) {

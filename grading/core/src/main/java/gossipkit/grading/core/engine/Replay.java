@@ -114,7 +114,8 @@ public final class Replay {
                         .findFirst())
                 .orElseThrow(() -> catalogue.lab().terms().dropsCheck(id)
                         ? droppedCheck(id)
-                        : new UsageError("no such check: " + id));
+                        : new UsageError(
+                                "no such check: " + id + catalogue.lab().noteOnMarking(id)));
     }
 
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {

@@ -61,7 +61,7 @@ final class DroppedChecks {
                     .orElseGet(() -> NearestNames.suggest(id, visibleIds));
             throw entry.wrong("names \"" + Harmless.line(id, Harmless.CHARS_MAX)
                     + "\", which is no visible check of this lab"
-                    + (lab.marking() == Marking.PAGE ? " with \"rules: page\"" : "") + nearest
+                    + lab.noteOnMarking(id) + nearest
                     + " To drop a hidden check, delete it from the course");
         }
         return id;

@@ -157,6 +157,23 @@ public record Lab(
                 .map(first -> first.statements().get(checkId));
     }
 
+    /** That sentence as a rule with the check's id, for the tables of a cohort. It is numbered after the lab's rules. */
+    public Optional<Rule> statementAsRule(String checkId) {
+        return statement(checkId)
+                .map(found ->
+                        new Rule(checkId, rules().size() + 1 + statementIds().indexOf(checkId), found.sentence()));
+    }
+
+    /** For an error about a check that this lab lacks: says so if its marking may be the cause, and is empty otherwise. */
+    public String noteOnMarking(String checkId) {
+        if (marking() == Marking.PAGE) {
+            return " with \"rules: page\"";
+        }
+        return byPage().flatMap(lab -> lab.statement(checkId)).isPresent()
+                ? " without a course that sets \"rules: page\""
+                : "";
+    }
+
     /** Whether the check with that id runs only to find a classic mistake, so that no other failure of it counts. */
     public boolean onlySeeksSymptom(String checkId) {
         return marking() == Marking.PAGE

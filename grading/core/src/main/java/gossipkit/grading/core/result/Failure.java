@@ -153,7 +153,10 @@ public record Failure(
 
     /** This failure for a learner who is not held to the rules, and so does not know their ids. */
     Failure withoutRule() {
-        return with(copy -> copy.clause = Optional.empty());
+        return with(copy -> {
+            copy.rule = Optional.empty();
+            copy.clause = Optional.empty();
+        });
     }
 
     /** This, with a sentence added to what was found. */
@@ -210,7 +213,7 @@ public record Failure(
         Copy copy = new Copy();
         change.accept(copy);
         return new Failure(
-                rule.filter(any -> copy.clause.equals(clause)),
+                copy.rule,
                 expected,
                 copy.found,
                 about,
@@ -232,6 +235,7 @@ public record Failure(
     /** The parts of a failure that are added after it was found. */
     private final class Copy {
         private boolean symptom = symptom();
+        private Optional<String> rule = rule();
         private Optional<String> clause = clause();
         private String found = found();
         private Optional<String> exception = exception();

@@ -61,6 +61,11 @@ public record GradeRequest(
 
     /** What to grade. The worker's own {@code course.yaml}, if it has one, plays no part. */
     public Lab labToGrade() {
+        return labToGrade(lab, dropped, java, byPage);
+    }
+
+    /** The lab that a request with those components grades. */
+    public static Lab labToGrade(String lab, List<String> dropped, JavaRelease java, boolean byPage) {
         return Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cohort;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -65,7 +66,7 @@ public record Entry(
             String name, String folder, GradeReport report, Optional<Sources> sources, OptionalLong millis) {
         List<CheckReport> failures = failures(report);
         Set<Rule> rules = new TreeSet<>();
-        failures.forEach(check -> rules.addAll(check.rules()));
+        failures.forEach(check -> rules.addAll(rulesOf(check, report.lab())));
         Map<Item, Points> items = new TreeMap<>();
         report.allItems().forEach(item -> items.put(item.item(), item.points()));
         return new Entry(
@@ -88,6 +89,11 @@ public record Entry(
     /** The checks that a submission is to answer for: where there is no grade, none has run. */
     static List<CheckReport> failures(GradeReport report) {
         return report.verdict() == Verdict.GRADED ? report.failures() : List.of();
+    }
+
+    /** The rules that a check is about. The sentence of a first page's property counts as one. */
+    static List<Rule> rulesOf(CheckReport check, Lab lab) {
+        return lab.statementAsRule(check.id()).map(List::of).orElseGet(check::rules);
     }
 
     /** Whether the checks have run. */

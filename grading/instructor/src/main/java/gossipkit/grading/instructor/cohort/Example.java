@@ -41,7 +41,11 @@ public record Example(String check, String message, Optional<Diagram> run, boole
 
     static Example of(CheckReport failure, Rule rule) {
         boolean ofThatRule = failure.outcome() == Outcome.FAILED
-                && failure.message().flatMap(Message::rule).filter(rule::equals).isPresent();
+                && (failure.id().equals(rule.id())
+                        || failure.message()
+                                .flatMap(Message::rule)
+                                .filter(rule::equals)
+                                .isPresent());
         return new Example(failure.id(), message(failure), run(failure), ofThatRule);
     }
 

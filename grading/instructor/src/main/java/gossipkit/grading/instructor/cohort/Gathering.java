@@ -61,7 +61,8 @@ public final class Gathering {
                     .ifPresent(name -> mistakes.merge(name, Example.ofClassicMistake(failure), SMALLER));
         }
         for (CheckReport failure : Entry.failures(report)) {
-            failure.rules().forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
+            Entry.rulesOf(failure, report.lab())
+                    .forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
         }
     }
 

@@ -11,7 +11,6 @@ import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.batch.GradeQueue;
@@ -163,7 +162,7 @@ public final class EarlierQueue {
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();
         boolean byPage = job.path("byPage").asBoolean();
-        Lab graded = Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
+        Lab graded = GradeRequest.labToGrade(lab, dropped, java, byPage);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
         GradeKey key = new GradeKey(
                 sources,

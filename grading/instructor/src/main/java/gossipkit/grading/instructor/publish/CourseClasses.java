@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CourseSettings;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +35,23 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
             checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden));
         }
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
+        String added = addedClasses();
+        if (!added.isEmpty()) {
+            checks.put(ActiveCourse.ADDED_CLASSES, added.getBytes(StandardCharsets.UTF_8));
+        }
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** The names of the visible classes that the course adds to the kit's labs, a line each. */
+    private String addedClasses() {
+        return labs.stream()
+                .flatMap(lab ->
+                        CheckCatalogue.shownClasses(lab).stream().filter(type -> ActiveCourse.adds(lab.id(), type)))
+                .map(type -> type.getName() + "\n")
+                .sorted()
+                .collect(Collectors.joining());
     }
 
     /** The sources of the visible checks that the course adds to a lab of the kit, by their paths in a jar. */

@@ -41,6 +41,7 @@ final class CourseInstructions {
     private static final Pattern ENOUGH_TO_PASS =
             Pattern.compile("(This page is enough to pass\\. |Cette page suffit pour réussir\\. )([^.]*\\.)");
     private static final Pattern MARKING_HEADING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
+    private static final Pattern DETAILS_HEADING = Pattern.compile("(?m)^## (The lab in detail|L'exercice en détail)$");
     private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
 
     private static final Pattern GUIDE =
@@ -112,6 +113,7 @@ final class CourseInstructions {
                 .replace("Your class keeps all rules. This page shows what follows from them", Words.DEBRIEF)
                 .replace("Rules that count", byPage ? "Rules in detail" : "Rules that are checked")
                 .replace("ègles qui comptent", byPage ? "ègles en détail" : "ègles contrôlées");
+        text = byPage ? addBelow(DETAILS_HEADING, text, words.details()) : text;
         return addBelow(MARKING_HEADING, text, noteOnMarking(words));
     }
 
@@ -253,6 +255,7 @@ final class CourseInstructions {
             String essentialsOnly,
             String rulesAreAdvice,
             String byPage,
+            String details,
             String hours,
             String to,
             MarkingNotice marking) {
@@ -288,6 +291,8 @@ final class CourseInstructions {
                 "In your course, the rules after it earn no points.",
                 "In your course, the statements of the first page take the place of the detailed rules. All 100 points"
                         + " need only that page.",
+                "The rest of this file is for a course that marks by all rules. Yours runs neither their checks, nor"
+                        + " random histories, nor the guarantees' runs with later tasks.",
                 "Time (estimated): %s hours",
                 " to ",
                 MarkingNotice.ENGLISH);
@@ -315,6 +320,8 @@ final class CourseInstructions {
                 "Dans votre cours, les règles qui la suivent ne rapportent pas de points.",
                 "Dans votre cours, les énoncés de la première page remplacent les règles détaillées. Cette page suffit"
                         + " pour les 100 points.",
+                "La suite de ce fichier vaut pour un cours qui note toutes les règles. Le vôtre n'exécute ni leurs"
+                        + " contrôles, ni les historiques aléatoires, ni les garanties avec les tâches suivantes.",
                 "Durée (estimée) : %s heures",
                 " à ",
                 MarkingNotice.FRENCH);
