@@ -22,7 +22,7 @@ for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%V 
 set "flags=-XX:-UsePerfData"
 if not defined tuning set "flags=%flags% -XX:+UseSerialGC"
 rem Grades are over before the second compiler pays. Long simulations are not.
-if /i not "%~1"=="simulate" set "flags=%flags% -XX:TieredStopAtLevel=1"
+if /i not "%~1"=="simulate" set "flags=%flags% -XX:TieredStopAtLevel=1 -XX:-DontCompileHugeMethods"
 
 set "jar=%root%\grading\jars\kit.jar"
 if exist "%jar%" goto run

@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,6 +48,33 @@ class TimeoutIndependenceTest {
                 .satisfiesExactly(
                         text -> assertThat(text).startsWith("work.a fails: a call ran too long"),
                         text -> assertThat(text).startsWith("work.b fails: a call ran too long"));
+    }
+
+    /** A timeout above 150 ms has no limit of steps, so the clock stops the first two tests. */
+    @Test
+    @Tag("long")
+    void aSmallTestMeetsTheClockAfterLargeOnesHaveRunOutOfTime() throws Ungradable {
+        String timeout = "@Test @Timeout(value = 400, unit = java.util.concurrent.TimeUnit.MILLISECONDS) ";
+
+        assertThat(losses(timeout + "void a() { Work.spin(-1); }"
+                        + timeout + "void b() { Work.spin(-1); }"
+                        + timeout + "void c() { Work.spin(200_000_000); }"))
+                .satisfiesExactly(
+                        text -> assertThat(text).startsWith("work.a fails: a call ran too long"),
+                        text -> assertThat(text).startsWith("work.b fails: a call ran too long"));
+    }
+
+    @Test
+    @Tag("long")
+    void aTestThatIsCutShortHasNotRun() throws Ungradable {
+        String tests = TESTS.formatted("""
+                @Test void a() { Work.spin(-1); }
+                @Test void b() { Work.spin(-1); }
+                @Test void c() { Work.spin(200_000_000); }
+                """);
+
+        assertThat(TimedLab.of(folder, WORK, tests).localOutcomes())
+                .containsExactly(Outcome.TIMED_OUT, Outcome.TIMED_OUT, Outcome.NOT_RUN);
     }
 
     @Test

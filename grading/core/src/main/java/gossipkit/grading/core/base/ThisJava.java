@@ -14,6 +14,9 @@ public final class ThisJava {
     private static final List<String> QUICK_START =
             List.of("-XX:TieredStopAtLevel=1", "-XX:-UseDynamicNumberOfCompilerThreads", "-XX:CICompilerCount=2");
 
+    /** Java interprets a method of over 8,000 bytes for ever, and counting its steps can take a method past that. */
+    private static final String COMPILE_LARGE_METHODS = "-XX:-DontCompileHugeMethods";
+
     /**
      * Java would size its first heap by the machine, and fill it with garbage before it collects any. This is no limit:
      * the heap grows with what is alive.
@@ -53,6 +56,7 @@ public final class ThisJava {
         List<String> command =
                 new ArrayList<>(List.of(home().resolve("bin/java").toString()));
         command.addAll(QUICK_START);
+        command.add(COMPILE_LARGE_METHODS);
         command.addAll(yields ? List.of() : SMALL_HEAP);
         String heapMax = System.getProperty(HEAP_MAX);
         if (heapMax != null) {

@@ -3,6 +3,7 @@ package gossipkit.grading.remote.host;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -39,7 +40,7 @@ public final class CountedClass {
             new ClassReader(classFile).accept(original, 0);
             ClassNode changed = new ClassNode();
             original.accept(new UnsharedClass(original, unshared, StandIns.usedIn(changed, true)));
-            return counted(changed, new ClassWriter(0), Steps.class);
+            return counted(changed, new ClassWriter(0), CountedClass::callOfSteps);
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");
         } catch (RuntimeException e) {
@@ -51,10 +52,11 @@ public final class CountedClass {
     public static byte[] keepingMembers(ClassNode original) {
         ClassNode changed = new ClassNode();
         original.accept(StandIns.usedIn(changed, false));
-        return counted(changed, new ClassWriter(ClassWriter.COMPUTE_MAXS), PausableSteps.class);
+        return counted(
+                changed, new ClassWriter(ClassWriter.COMPUTE_MAXS), () -> PausableSteps.instruction(changed.version));
     }
 
-    private static byte[] counted(ClassNode type, ClassWriter writer, Class<?> counter) {
+    private static byte[] counted(ClassNode type, ClassWriter writer, Supplier<AbstractInsnNode> counter) {
         for (int number = 0; number < type.methods.size(); number++) {
             MethodNode method = type.methods.get(number);
             if (method.instructions.size() > 0) {
@@ -82,7 +84,7 @@ public final class CountedClass {
         }
     }
 
-    private static void addCounting(InsnList code, int entry, Class<?> counter) {
+    private static void addCounting(InsnList code, int entry, Supplier<AbstractInsnNode> counter) {
         // The labels so far, each with its site: a jump to one of them goes back.
         Map<LabelNode, Integer> sites = new HashMap<>();
         int line = 0;
@@ -112,9 +114,13 @@ public final class CountedClass {
         return instruction instanceof JumpInsnNode jump ? List.of(jump.label) : List.of();
     }
 
-    private static void countBefore(AbstractInsnNode instruction, InsnList code, int site, Class<?> counter) {
+    private static void countBefore(
+            AbstractInsnNode instruction, InsnList code, int site, Supplier<AbstractInsnNode> counter) {
         code.insertBefore(instruction, new LdcInsnNode(site));
-        code.insertBefore(
-                instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(counter), "count", "(I)V"));
+        code.insertBefore(instruction, counter.get());
+    }
+
+    private static AbstractInsnNode callOfSteps() {
+        return new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(Steps.class), "count", "(I)V");
     }
 }
