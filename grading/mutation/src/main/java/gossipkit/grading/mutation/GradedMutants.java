@@ -177,11 +177,6 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return Ungradable.orFault(() -> new KnownMutants(kit).sources(mutant)).files();
     }
 
-    /** What learners are told if not all mutants count. */
-    public static Optional<String> restriction(Lab lab) {
-        return lab.isProject() ? Optional.of("only mutants that the given tests miss earn points") : Optional.empty();
-    }
-
     /** Refuses a lab without mutants. An imported project is allowed, so learners can run their tests for no points. */
     public static void requireEnough(Lab lab, List<KnownMutant> known) {
         if (known.isEmpty() && !lab.isProject()) {

@@ -5,6 +5,7 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.report.owntests.MutantPoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class KillsRefresh {
     /** The mutants without a line. */
     public static List<KnownMutant> without(KillsTable table, List<KnownMutant> mutants) {
         Set<Lab> weighted = mutants.stream()
-                .filter(mutant -> table.checks().getOrDefault(mutant.id(), KillsTable.LEFT_OUT) != KillsTable.LEFT_OUT)
+                .filter(mutant ->
+                        table.checks().getOrDefault(mutant.id(), MutantPoints.LEFT_OUT) != MutantPoints.LEFT_OUT)
                 .map(KnownMutant::lab)
                 .collect(Collectors.toSet());
         return KnownMutants.ofBase(mutants).stream()

@@ -17,9 +17,6 @@ import java.util.TreeMap;
  */
 public record KillsTable(List<String> remarks, Map<String, Integer> checks) {
 
-    /** In place of the number: tests are not graded by that mutant. */
-    public static final int LEFT_OUT = 0;
-
     /**
      * Reads the table.
      *

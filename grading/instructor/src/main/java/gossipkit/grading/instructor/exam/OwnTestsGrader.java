@@ -7,26 +7,25 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.TestsGrade;
-import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.mutation.GradedMutants;
+import gossipkit.grading.mutation.KillsTable;
+import gossipkit.grading.report.owntests.MutantPoints;
+import gossipkit.grading.report.owntests.OwnTestsReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Predicate;
 
 /**
  * Learners' own tests, graded by the known mutants: a test must pass on every right implementation, and earns points
@@ -54,7 +53,7 @@ public final class OwnTestsGrader {
     OwnTestsGrader(KitFolder kit, Lab lab, List<KnownMutant> mutants) {
         this.kit = kit;
         this.lab = lab;
-        this.points = MutantPoints.of(kit);
+        this.points = new MutantPoints(KillsTable.read(kit.kills()).checks());
         this.known = mutants.stream().filter(points::counts).toList();
         this.implementations = new Implementations(kit, lab);
         GradedMutants.requireEnough(lab, known);
@@ -128,16 +127,6 @@ public final class OwnTestsGrader {
     /** The report on a grade, by what mutants are worth now. */
     OwnTestsReport report(String name, long seed, TestsGrade grade) {
         TestResults results = grade.results();
-        Map<String, Points> worth = points.of(known);
-        List<MutantScore> scores = known.stream()
-                .map(mutant -> new MutantScore(
-                        mutant,
-                        points.checks(mutant),
-                        worth.get(mutant.id()),
-                        names(results, test -> test.kills().contains(mutant.id())),
-                        names(results, test -> test.reaches().contains(mutant.id())),
-                        names(results, test -> test.disputed().contains(mutant.id()))))
-                .toList();
         return new OwnTestsReport(
                 KitVersion.text(),
                 lab,
@@ -147,10 +136,6 @@ public final class OwnTestsGrader {
                 grade.verdict(),
                 grade.reason().map(Harmless::block),
                 results,
-                grade.verdict() == Verdict.GRADED ? scores : List.of());
-    }
-
-    private static List<String> names(TestResults results, Predicate<OwnTestResult> which) {
-        return results.tests().stream().filter(which).map(OwnTestResult::name).toList();
+                grade.verdict() == Verdict.GRADED ? points.scores(known, results) : List.of());
     }
 }

@@ -14,6 +14,8 @@ import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
+import gossipkit.grading.report.owntests.OwnTestsReport;
+import gossipkit.grading.report.owntests.OwnTestsText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

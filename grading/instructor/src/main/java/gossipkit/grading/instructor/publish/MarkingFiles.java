@@ -28,7 +28,7 @@ record MarkingFiles(KitFolder kit, Lab lab) {
     /** The jar with {@link MarkCommand}. To keep packages small, it has whole modules only if tests are graded. */
     static byte[] commandJar(boolean withTests) throws IOException {
         Pattern wanted = Pattern.compile(
-                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|gradebook/.*|OwnTestsReport)\\.class");
+                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|gradebook/.*)\\.class");
         SortedMap<String, byte[]> entries = new TreeMap<>();
         for (Class<?> ofModule : List.of(MarkCommand.class, Gradebook.class, MutantRun.class)) {
             entries.putAll(CodeSources.contents(CodeSources.of(ofModule), wanted.asMatchPredicate()));

@@ -19,6 +19,7 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.owntests.OwnTestsReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

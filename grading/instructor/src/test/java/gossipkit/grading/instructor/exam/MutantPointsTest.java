@@ -7,6 +7,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.report.owntests.MutantPoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -8,6 +8,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.owntests.OwnTestsReport;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

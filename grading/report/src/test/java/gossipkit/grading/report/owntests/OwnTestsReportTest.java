@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,8 +14,8 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.UngradedCode;
-import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.report.Schemas;
+import gossipkit.grading.report.owntests.OwnTestsReport.MutantScore;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.report.html.Page;

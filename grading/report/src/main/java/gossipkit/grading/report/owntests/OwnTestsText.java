@@ -1,12 +1,11 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.owntests.OwnTestFailure;
 import gossipkit.grading.core.owntests.OwnTestResult;
-import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
-import gossipkit.grading.mutation.GradedMutants;
+import gossipkit.grading.report.owntests.OwnTestsReport.MutantScore;
+import gossipkit.grading.report.owntests.OwnTestsReport.RuleScore;
 import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -65,9 +64,11 @@ public final class OwnTestsText {
 
     /** What the mutants are worth. */
     public static String points(OwnTestsReport report) {
-        return GradedMutants.restriction(report.lab())
-                .map(rule -> rule + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares"))
-                .orElse(isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES);
+        if (report.countsOnlyMissedMutants()) {
+            return "only mutants that the given tests miss earn points"
+                    + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares");
+        }
+        return isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES;
     }
 
     /** What to write next, in sentences. */

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.submission.UngradedCode;
-import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
+import gossipkit.grading.report.owntests.OwnTestsReport.MutantScore;
+import gossipkit.grading.report.owntests.OwnTestsReport.RuleScore;
 
 /** {@code tests.json}: its keys and their order are a contract. */
 public final class OwnTestsJson {

@@ -1,6 +1,6 @@
 @import gossipkit.grading.core.base.Verdict
-@import gossipkit.grading.instructor.exam.OwnTestsFiles
-@import gossipkit.grading.instructor.exam.OwnTestsText
+@import gossipkit.grading.report.owntests.OwnTestsFiles
+@import gossipkit.grading.report.owntests.OwnTestsText
 @import gossipkit.grading.report.html.Tone
 
 @param OwnTestsFiles model

@@ -1,20 +1,24 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
-import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.owntests.OwnTestResult;
+import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.mutation.KillsTable;
+import gossipkit.grading.report.owntests.OwnTestsReport.MutantScore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * What each mutant is worth, by a fixed table of how many checks killed it. One that at most 2 killed has three shares of
  * 100 points, one that at most 5 kill has two, any other has one: also one that has no line in the table.
  */
 public final class MutantPoints {
+
+    /** In place of the number of checks: tests are not graded by that mutant. */
+    public static final int LEFT_OUT = 0;
 
     private static final int RARE_MAX = 2;
     private static final int UNCOMMON_MAX = 5;
@@ -28,17 +32,8 @@ public final class MutantPoints {
     private final Map<String, Integer> checksOfMutant;
 
     /** @param checksOfMutant how many of the kit's checks kill each mutant, by its id */
-    MutantPoints(Map<String, Integer> checksOfMutant) {
+    public MutantPoints(Map<String, Integer> checksOfMutant) {
         this.checksOfMutant = Map.copyOf(checksOfMutant);
-    }
-
-    /**
-     * As that kit's table says.
-     *
-     * @throws GraderFault if the table cannot be read
-     */
-    public static MutantPoints of(KitFolder kit) {
-        return new MutantPoints(KillsTable.read(kit.kills()).checks());
     }
 
     /** How many of the kit's checks kill it; empty if the table does not say. */
@@ -48,8 +43,8 @@ public final class MutantPoints {
     }
 
     /** Whether tests are graded by it. */
-    boolean counts(KnownMutant mutant) {
-        return !checks(mutant).equals(OptionalInt.of(KillsTable.LEFT_OUT));
+    public boolean counts(KnownMutant mutant) {
+        return !checks(mutant).equals(OptionalInt.of(LEFT_OUT));
     }
 
     /** The points of each, rounded for display. A score adds shares instead. */
@@ -63,7 +58,25 @@ public final class MutantPoints {
         return points;
     }
 
-    static Points worth(int shares, int all) {
+    /** What each of those mutants is worth, and which tests have killed or reached it. */
+    public List<MutantScore> scores(List<KnownMutant> mutants, TestResults results) {
+        Map<String, Points> worth = of(mutants);
+        return mutants.stream()
+                .map(mutant -> new MutantScore(
+                        mutant,
+                        checks(mutant),
+                        worth.get(mutant.id()),
+                        names(results, test -> test.kills().contains(mutant.id())),
+                        names(results, test -> test.reaches().contains(mutant.id())),
+                        names(results, test -> test.disputed().contains(mutant.id()))))
+                .toList();
+    }
+
+    private static List<String> names(TestResults results, Predicate<OwnTestResult> which) {
+        return results.tests().stream().filter(which).map(OwnTestResult::name).toList();
+    }
+
+    public static Points worth(int shares, int all) {
         return shares == 0 ? Points.ZERO : new Points((int) Math.round((double) ALL_TENTHS * shares / all));
     }
 

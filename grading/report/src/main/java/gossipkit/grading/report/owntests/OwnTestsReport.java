@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.exam;
+package gossipkit.grading.report.owntests;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Isolation;
@@ -126,7 +126,7 @@ public record OwnTestsReport(
     }
 
     /** A name that a learner has chosen, safe to print. */
-    static String harmless(String name) {
+    public static String harmless(String name) {
         return Harmless.line(name, NAME_CHARS_MAX);
     }
 
@@ -202,6 +202,11 @@ public record OwnTestsReport(
     /** Whether the kit saw the mutants of that rule answer the tests that count as the reference does. */
     boolean isUntouched(RuleScore rule) {
         return !rule.isTouched() && !lab.isImported();
+    }
+
+    /** Whether mutants that the given tests kill earn nothing. */
+    boolean countsOnlyMissedMutants() {
+        return lab.isProject();
     }
 
     /** How many mutants are not killed only because tests contradict each other. */
