@@ -14,9 +14,11 @@ import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -34,6 +36,7 @@ import gossipkit.grading.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,7 +49,10 @@ import picocli.CommandLine.Parameters;
 /** {@code kit grade}. */
 @Command(
         name = "grade",
-        description = "Grade a submission: show the points and failures of each task, and what to do next.",
+        description = {
+            "Grade a submission: show the points and failures of each task, and what to do next.",
+            "If you write only tests, it shows the mutants that they kill and miss, and its JSON is tests.json."
+        },
         exitCodeList = {
             "0:passed; with --task: the task's share of points reaches the pass mark, even if it is not done",
             "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
@@ -109,7 +115,12 @@ final class GradeCommand extends Subcommand {
         LabChoice labs = new LabChoice(equipment, terminal.err());
         Subject subject = subject(labs);
         Lab lab = subject.lab();
-        subject.requireGradableBy("grade");
+        if (itemId == null
+                && PublicMutants.of(lab).isPresent()
+                && (subject instanceof Subject.Starter || !subject.isOfKit())) {
+            return gradeTests(subject);
+        }
+        subject.requireGradableBy(itemId == null ? "grade" : "grade --task");
         hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
@@ -139,6 +150,23 @@ final class GradeCommand extends Subcommand {
             terminal.print(labs.hintOnBegunLabs(lab));
         }
         return ExitStatus.of(report);
+    }
+
+    /** In a handout, tests count wherever they are, as in a batch of clones. */
+    private ExitStatus gradeTests(Subject subject) {
+        Lab lab = subject.lab();
+        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        String path = subject.isOfKit() ? equipment.kit().root().toString() : subject.argument();
+        TestsOnlyGrade grade;
+        try (ProgressLine progress = terminal.progress("tests");
+                IsolatedTests sandbox = IsolatedTests.start()) {
+            isolation.unsafe().check(sandbox.box(), !subject.isOfKit());
+            grade = TestsOnlyGrade.of(lab, path, seedOption.seed().forOwnTests(), sandbox, progress);
+        }
+        Map<String, String> files = grade.files(new MarkCoverage(lab.terms(), true, false).omissions());
+        folder.ifPresent(target -> files.forEach(target::write));
+        terminal.print(files.get(json ? "tests.json" : "tests.txt"));
+        return grade.status();
     }
 
     private Subject subject(LabChoice labs) {

@@ -25,8 +25,9 @@ final class LabsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         if (begun) {
+            StarterChanges starters = new StarterChanges(equipment.kit());
             Labs.all().stream()
-                    .filter(new StarterChanges(equipment.kit())::isBegun)
+                    .filter(lab -> starters.isBegun(lab) || starters.hasBegunTests(lab))
                     .forEach(terminal::println);
             return ExitStatus.OK;
         }

@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.MisplacedCode;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,7 @@ public record StarterChanges(KitFolder kit) {
     /** In a handout, compares checksums. Elsewhere, a lab is begun when nothing throws the TODO of task 1 any more. */
     public boolean isBegun(Lab lab) {
         if (lab.isTestsOnly()) {
-            // Callers grade the code of each begun lab, and this one has none.
+            // Callers look for code, and this lab has none: see hasBegunTests.
             return false;
         } else if (new MisplacedCode(kit, lab).exists()) {
             return true;
@@ -64,6 +65,44 @@ public record StarterChanges(KitFolder kit) {
             // Grading that lab names the cause.
             return false;
         }
+    }
+
+    /** Whether it is a tests-only lab of this handout, and its tests differ from those that were handed out. */
+    boolean hasBegunTests(Lab lab) {
+        if (!lab.isTestsOnly() || kit.project(lab).isEmpty()) {
+            return false;
+        }
+        try {
+            return !handedOut(lab).equals(Optional.of(checksumOfTests(lab)));
+        } catch (IOException unreadable) {
+            // Grading that lab names the cause.
+            return true;
+        }
+    }
+
+    /** Whether that file of a tests-only lab may be a test, a helper or their data. The code under test is none. */
+    public static boolean mayBeOfTests(Lab lab, String path) {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        return path.matches("(?!(.*/)?\\.).*\\.(java|csv)")
+                && !SubjectPackage.classesOf(lab).contains(name.replace(".java", ""));
+    }
+
+    /** Covers the whole project, since a batch also finds tests outside their folder, as after an upload in a browser. */
+    public String checksumOfTests(Lab lab) throws IOException {
+        String folder = kit.project(lab).orElseThrow().folder();
+        List<String> foreign = new ArrayList<>(List.of("grading/", "exercise/src/", folder + "target/"));
+        ProjectPlace.in(kit.root()).values().stream()
+                .map(ProjectPlace::folder)
+                .filter(other -> !folder.startsWith(other))
+                .forEach(foreign::add);
+        List<String> texts = new ArrayList<>();
+        for (Path file : CourseFolder.files(kit.root().resolve(folder))) {
+            String path = PathOrder.nameIn(kit.root(), file);
+            if (mayBeOfTests(lab, path) && foreign.stream().noneMatch(path::startsWith)) {
+                texts.add(TextFile.contentOf(file));
+            }
+        }
+        return checksum(texts);
     }
 
     /** The line that leads from the report of an untouched starter to the lab's guide, or else to its instructions. */
@@ -86,7 +125,7 @@ public record StarterChanges(KitFolder kit) {
             return Optional.empty();
         }
         Properties checksums = Resource.properties(TextFile.contentOf(file));
-        List<String> sources = Files.isDirectory(kit.exercise(lab)) ? sources(lab) : List.of();
+        List<String> sources = !lab.isTestsOnly() && Files.isDirectory(kit.exercise(lab)) ? sources(lab) : List.of();
         return Optional.ofNullable(checksums.getProperty(lab.id()))
                 .map(kept -> kept.equals(checksumWithComments(lab, sources)) ? checksum(sources) : kept);
     }

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -131,7 +132,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
      * may show the first rows of a hidden parameterized test.
      */
     private Stream<KnownMutant> missedByStarter(List<KnownMutant> mutants) {
-        PublicMutants candidates = published(mutants.stream());
+        PublicMutants candidates = published(mutants.stream(), false);
         Sha256 inputs = new Sha256().addPart(candidates.toString());
         CourseFolder.files(kit.exercise(lab)).stream()
                 .filter(file -> file.toString().endsWith(".java"))
@@ -157,14 +158,19 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         }
     }
 
-    /** The mutants for the handout of a lab in which learners write only tests. */
-    public PublicMutants published() {
-        return published(stream());
+    /** The mutants for a handout or package of a lab in which learners write only tests. */
+    public PublicMutants published(boolean withVariants) {
+        return published(stream(), withVariants);
     }
 
-    private PublicMutants published(Stream<KnownMutant> mutants) {
+    private PublicMutants published(Stream<KnownMutant> mutants, boolean withVariants) {
+        SortedMap<String, SortedMap<String, String>> variants = new TreeMap<>();
+        if (withVariants) {
+            Samples.right(lab, kit).stream().skip(1).forEach(variant -> variants.put(variant.name(), variant.files()));
+        }
         return new PublicMutants(
                 reference(),
+                variants,
                 mutants.map(mutant -> new PublicMutants.Mutant(mutant.title(), filesOf(mutant)))
                         .toList());
     }

@@ -102,7 +102,7 @@ class TestsOnlyLabTest {
         kit(0, "handout handout --lab fare");
         solveHandout();
         markCohort();
-        for (String command : List.of("grade", "pack --lab", "package gradescope --out zip --lab")) {
+        for (String command : List.of("grade", "pack --lab")) {
             assertThat(kit(2, command + " fare")).contains("learners write only tests");
         }
         kit(0, "report --lab fare --out report");

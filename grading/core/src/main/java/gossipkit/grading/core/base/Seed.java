@@ -56,6 +56,11 @@ public record Seed(long value, Optional<String> fingerprint) {
         return hidden() ? OptionalLong.empty() : OptionalLong.of(value);
     }
 
+    /** The seed for learners' tests. Reports and tests can print it, so it must not reveal a hidden seed. */
+    public long forOwnTests() {
+        return told().orElseGet(() -> new Sha256().add(value + " own tests").number());
+    }
+
     /** As a part of a file's name: different for different seeds, whether hidden or not. */
     @Override
     public String toString() {

@@ -204,8 +204,8 @@ public record Lab(
     /** @throws UsageError if learners write no code that the command could work on */
     public void requireCodeFor(String command) {
         if (isTestsOnly()) {
-            throw new UsageError("kit " + command + " does not work for the lab " + id
-                    + ", in which learners write only tests. In a handout, run " + KitCommand.of("survivors", id)
+            throw new UsageError("kit " + command + " does not work here: in the lab " + id
+                    + ", learners write only tests. In a handout, run " + KitCommand.of("grade", id)
                     + ". For marks, run " + KitCommand.of("batch", "DIR", "--lab", id));
         }
     }

@@ -11,15 +11,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The reference and mutants in the handout of a lab where learners write only tests, so they can grade locally. */
-public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mutants) {
+/**
+ * The reference and mutants in a handout or package of a lab where learners write only tests.
+ *
+ * @param variants the files of further correct solutions, by name; only a private package has them
+ */
+public record PublicMutants(
+        SortedMap<String, String> reference,
+        SortedMap<String, SortedMap<String, String>> variants,
+        List<Mutant> mutants) {
     /** The name of the file that holds this record in the project's index. */
     public static final String FILE = "mutants.json";
 
     /** @param change names the lines that differ from the reference */
     public record Mutant(String change, SortedMap<String, String> files) {}
 
-    /** Empty outside a handout. */
+    /** Empty outside a handout or package. */
     public static Optional<PublicMutants> of(Lab lab) {
         return lab.project().index(FILE, false).map(lines -> {
             try {
@@ -34,10 +41,12 @@ public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mu
     public TestBench bench(Lab lab) {
         SubjectSources given = new SubjectSources("the given code", lab, reference);
         List<SubjectSources> sources = new ArrayList<>(List.of(given));
+        variants.forEach((name, files) -> sources.add(new SubjectSources(name, lab, files)));
+        int correct = sources.size();
         mutants.forEach(mutant -> sources.add(new SubjectSources(mutant.change(), lab, mutant.files())));
         List<Implementation> all = new TrustedCompiler()
                 .compile(sources).stream().map(Implementation::new).toList();
-        // The first is the reference: the only correct implementation, and the original of all mutants.
-        return new TestBench(given, all.subList(0, 1), all.get(0), all.subList(1, all.size()));
+        // The first is the reference: the original of all mutants.
+        return new TestBench(given, all.subList(0, correct), all.get(0), all.subList(correct, all.size()));
     }
 }

@@ -32,8 +32,9 @@ public record UploadMark(Points points, Feedback account) {
         // While a part is missing, the pass is undecided, so the cap for not passing does not apply.
         Optional<Points> cap =
                 course.maxIfNotPassed().filter(any -> coversAllParts).map(Points::of);
+        Work work = scores.containsKey(Work.CODE) ? Work.CODE : Work.TESTS;
         MarkingScheme scheme =
-                new MarkingScheme(Work.CODE, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);
+                new MarkingScheme(work, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);
         LearnerTerms terms = new LearnerTerms();
         terms.lateDays = Optional.of(BigDecimal.valueOf(lateDays));
         Optional<String> refusal = scheme.whyNoMark(terms);

@@ -53,6 +53,15 @@ class UploadMarkTest {
                         Points.ZERO, new Feedback(List.of("no mark: 3 days late, and the course accepts at most 2"))));
     }
 
+    @Test
+    void withoutCodeTheTestsGiveTheMark() {
+        MarkCoverage coverage = new MarkCoverage(CourseTerms.NONE, true, true);
+
+        assertThat(UploadMark.of(70, coverage, Map.of(Work.TESTS, Score.of(Points.of(80), "")), 0)
+                        .points())
+                .isEqualTo(Points.of(80));
+    }
+
     private static UploadMark mark(Map<String, Integer> parts, boolean trusted, long lateDays) {
         LatePolicy late = new LatePolicy(Duration.ZERO, BigDecimal.TEN, false, Optional.of(2));
         CourseTerms terms = new CourseTerms(

@@ -6,13 +6,13 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.MoreCommands;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.cli.TestsOnlyGrade;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.grade.Grader;
-import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
@@ -28,7 +28,6 @@ import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.marking.UploadMark;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
-import gossipkit.grading.instructor.exam.TestsWorker;
 import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.report.owntests.OwnTestsReport;
 import gossipkit.grading.report.owntests.OwnTestsText;
@@ -43,6 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,6 +83,9 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         Lab lab = Labs.flagship(); // the default lab of this package
         CourseGuard.require(equipment.kit(), lab);
         Seed seed = seedOption.seed();
+        if (lab.isTestsOnly()) {
+            return markTests(lab, seed);
+        }
         Submission upload = new Submission(NAME, Optional.empty(), NAME, new TreeMap<>(Map.of(NAME, folder)));
         GradeReport code = new LearnersView(false, !seed.hidden())
                 .of(gradeCode(upload, lab, seed.value()))
@@ -95,7 +99,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
             terminal.notice("no mark, because of the tests: " + OwnTestsText.notGraded(tests.get()));
             return ExitStatus.FAULT;
         } else {
-            mark(code, tests);
+            markCode(code, tests);
         }
         return ExitStatus.of(code);
     }
@@ -119,7 +123,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     }
 
     private OwnTestsReport gradeTests(Submission upload, Lab lab, Seed seedOfCode) {
-        long seed = TestsWorker.seedOfTests(seedOfCode);
+        long seed = seedOfCode.forOwnTests();
         try (IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().require(sandbox.box());
             try {
@@ -133,24 +137,62 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         }
     }
 
-    private void mark(GradeReport code, Optional<OwnTestsReport> tests) {
-        CourseTerms terms = code.lab().terms();
-        Map<Work, Score> scores = new EnumMap<>(Map.of(Work.CODE, Score.of(code)));
-        tests.ifPresent(report -> scores.put(Work.TESTS, Score.of(report.score(), OwnTestsText.result(report))));
-        Optional<GradescopeMetadata> metadata = metadataFile.map(GradescopeMetadata::read);
-        long lateDays = metadata.map(known -> known.lateDays(terms)).orElse(0L);
-        MarkCoverage coverage = new MarkCoverage(terms, tests.isPresent(), metadata.isPresent());
-        UploadMark mark = UploadMark.of(code.lab().passMark(), coverage, scores, lateDays);
-        Feedback explanation = mark.account().aboveChecks();
-        Map<String, String> files = reports(code, explanation);
-        files.put("mark.txt", mark.points() + "\n");
-        if (metadata.isPresent()) {
-            Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
-            double score = metadata.get().scale(mark.points(), coverage);
-            files.put(
-                    "gradescope.json",
-                    GradescopeReport.marked(code, hint.steps(code.lab()), score, explanation.paragraphs(), onTests));
+    private ExitStatus markTests(Lab lab, Seed seed) {
+        TestsOnlyGrade grade;
+        try (IsolatedTests sandbox = IsolatedTests.start()) {
+            isolation.unsafe().require(sandbox.box());
+            grade = new TestsOnlyGrade(
+                    TestsOnlyGrade.of(lab, folder.toString(), seed.forOwnTests(), sandbox, Progress.NONE)
+                            .report()
+                            .forUpload());
         }
+        if (grade.status() == ExitStatus.FAULT) {
+            write(grade.files(List.of()));
+        } else {
+            mark(
+                    lab,
+                    Map.of(Work.TESTS, scoreOf(grade.report())),
+                    account -> grade.files(account.paragraphs()),
+                    (account, score) -> GradescopeReport.ofTests(
+                            grade.files(account.paragraphs()).get("report.txt"), score));
+        }
+        return grade.status();
+    }
+
+    private void markCode(GradeReport code, Optional<OwnTestsReport> tests) {
+        Map<Work, Score> scores = new EnumMap<>(Map.of(Work.CODE, Score.of(code)));
+        tests.ifPresent(report -> scores.put(Work.TESTS, scoreOf(report)));
+        Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
+        mark(
+                code.lab(),
+                scores,
+                account -> reports(code, account.aboveChecks()),
+                (account, score) -> GradescopeReport.marked(
+                        code,
+                        hint.steps(code.lab()),
+                        score,
+                        account.aboveChecks().paragraphs(),
+                        onTests));
+    }
+
+    private static Score scoreOf(OwnTestsReport tests) {
+        return Score.of(tests.score(), OwnTestsText.result(tests));
+    }
+
+    /** Computes the mark, and writes all files. Both functions get its account; the second also Gradescope's score. */
+    private void mark(
+            Lab lab,
+            Map<Work, Score> scores,
+            Function<Feedback, Map<String, String>> reports,
+            BiFunction<Feedback, Double, String> gradescope) {
+        Optional<GradescopeMetadata> metadata = metadataFile.map(GradescopeMetadata::read);
+        long lateDays = metadata.map(known -> known.lateDays(lab.terms())).orElse(0L);
+        MarkCoverage coverage = new MarkCoverage(lab.terms(), scores.containsKey(Work.TESTS), metadata.isPresent());
+        UploadMark mark = UploadMark.of(lab.passMark(), coverage, scores, lateDays);
+        Map<String, String> files = reports.apply(mark.account());
+        files.put("mark.txt", mark.points() + "\n");
+        metadata.ifPresent(known ->
+                files.put("gradescope.json", gradescope.apply(mark.account(), known.scale(mark.points(), coverage))));
         write(files);
     }
 

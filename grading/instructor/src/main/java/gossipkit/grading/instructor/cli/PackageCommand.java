@@ -5,6 +5,7 @@ import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -15,7 +16,8 @@ import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
 import gossipkit.grading.instructor.publish.WorstCaseTime;
-import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.instructor.review.TestsOnlyReview;
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +68,7 @@ final class PackageCommand extends Subcommand {
                 .orElse(List.of(lab.name().orElse(graded.id())))
                 .stream()
                 .filter(Labs::has)
-                .forEach(name -> requireMarkable(Labs.of(name), seed));
+                .forEach(name -> requireMarkable(Labs.of(name), seed, chosen));
         chosen.write(equipment.kit(), out, graded, lab.name(), secret)
                 .forEach(file -> terminal.println(out.resolve(file)));
         if (chosen.isWorkflow()) {
@@ -74,7 +76,7 @@ final class PackageCommand extends Subcommand {
             String which = lab.name()
                     .map(name -> "the lab " + name + " alone, once a learner has begun it")
                     .orElse("each lab that a learner has begun");
-            terminal.notice("it grades the code of " + which + ", with Java " + java
+            terminal.notice("it grades " + which + ", with Java " + java
                     + ". Other parts of a mark and late days count only in kit batch");
             terminal.notice("next, commit this file in your handout, and push it");
         } else {
@@ -82,7 +84,8 @@ final class PackageCommand extends Subcommand {
         }
         if (chosen == Platform.CLASSROOM50
                 && equipment.checks().apply(graded).checks().stream().anyMatch(CheckInfo::hidden)
-                && graded.project().hasHiddenTests()) {
+                && graded.project().hasHiddenTests()
+                && !graded.isTestsOnly()) {
             terminal.notice("learners can read this package, so it has no hidden tests: they count only in kit batch."
                     + " A task that has no others earns nothing on the platform");
         }
@@ -91,7 +94,7 @@ final class PackageCommand extends Subcommand {
                 handout.map(labs -> labs.limitedTo(lab.name()).minutes())
                         .orElseGet(() -> WorstCaseTime.minutes(graded)));
         if (chosen == Platform.GRADESCOPE) {
-            explainGradescope(chosen.coverage(graded));
+            explainGradescope(graded);
         }
         return ExitStatus.OK;
     }
@@ -109,10 +112,22 @@ final class PackageCommand extends Subcommand {
                 "worst case: code that uses up all limits takes about " + minutes + " minutes on one core. " + setting);
     }
 
-    private void requireMarkable(Lab graded, Seed seed) {
-        graded.requireCodeFor("package");
+    private void requireMarkable(Lab graded, Seed seed, Platform chosen) {
         CourseGuard.require(equipment.kit(), graded);
-        new ReferenceGuard(equipment, terminal, graded, seed).require(false);
+        if (!graded.isTestsOnly()) {
+            new ReferenceGuard(equipment, terminal, graded, seed).require(false);
+            return;
+        }
+        if (chosen.isWorkflow() && GradedLabs.gradesOnlyCode(out)) {
+            throw new UsageError("the grader in " + out + " is too old to grade the tests of " + graded + ": first run "
+                    + KitCommand.of("handout", out, "--update"));
+        }
+        new TestsOnlyReview(equipment.kit(), graded).warning().ifPresent(terminal::notice);
+        if (chosen.isPublic()
+                && !Samples.folders(equipment.kit().variants(graded)).isEmpty()) {
+            terminal.notice("learners can read this grader, so it lacks the variants of " + graded
+                    + ". A test that fails on a variant scores here, but not in kit batch");
+        }
     }
 
     private void requireNamedLab(GradedLabs handout) {
@@ -122,7 +137,8 @@ final class PackageCommand extends Subcommand {
         });
     }
 
-    private void explainGradescope(MarkCoverage coverage) {
+    private void explainGradescope(Lab graded) {
+        MarkCoverage coverage = Platform.GRADESCOPE.coverage(graded);
         terminal.notice(coverage.terms()
                 .autograderPoints()
                 .map(points -> "the mark is scaled to the course's autograderPoints: " + points.toPlainString())
@@ -137,10 +153,10 @@ final class PackageCommand extends Subcommand {
             terminal.notice(
                     "late days do not lower the parts that you grade by hand, and maxIfNotPassed does not apply");
         }
-        if (coverage.tests()) {
+        if (coverage.tests() && !graded.isTestsOnly()) {
             terminal.notice(
                     "the part tests counts, so this zip contains the reference and the mutants: keep it private."
-                            + " Slow tests can add " + 2 * Limits.COMPUTING_OF_TESTS.toMinutes() + " minutes");
+                            + " Slow tests can add " + WorstCaseTime.OF_OWN_TESTS.toMinutes() + " minutes");
         }
     }
 }

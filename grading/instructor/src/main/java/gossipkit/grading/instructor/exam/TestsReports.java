@@ -43,7 +43,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         this.grader = grader;
         this.gradebook = gradebook;
         this.hideMutants = hideMutants;
-        this.seed = TestsWorker.seedOfTests(order.seed());
+        this.seed = order.seed().forOwnTests();
     }
 
     @Override

@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.exam;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Seed;
-import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
@@ -36,12 +35,6 @@ public final class TestsWorker {
         this.startSandbox = startSandbox;
     }
 
-    /** The seed for learners' tests. Reports and tests can print it, so it must not reveal a hidden seed. */
-    public static long seedOfTests(Seed seed) {
-        return seed.told()
-                .orElseGet(() -> new Sha256().add(seed.value() + " own tests").number());
-    }
-
     public TestsGrade grade(GradeRequest request, Seed seed) {
         try {
             Lab lab = request.labToGrade();
@@ -53,7 +46,7 @@ public final class TestsWorker {
             }
             isolated = isolated == null ? startSandbox.get() : isolated;
             SubjectSources tests = new SubjectSources(PLACEHOLDER, lab, request.files());
-            return grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
+            return grader.run(tests, seed.forOwnTests(), isolated, Progress.NONE);
         } catch (Ungradable why) {
             return TestsGrade.of(why, isolation());
         } catch (GraderFault | UsageError fault) {

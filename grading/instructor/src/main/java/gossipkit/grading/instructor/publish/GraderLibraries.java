@@ -42,7 +42,9 @@ final class GraderLibraries {
                     CodeSources.contents(kit.learnersTestLibraries(), path -> path.matches("org/assertj/.*\\.jar")));
         }
         Function<Lab, List<TestLibrary>> needed =
-                runsOwnTests || use == BuiltGrader.Use.PROJECTS ? TestLibrary::offeredIn : TestLibrary::of;
+                lab -> runsOwnTests || use == BuiltGrader.Use.PROJECTS || lab.isTestsOnly()
+                        ? TestLibrary.offeredIn(lab)
+                        : TestLibrary.of(lab);
         for (Lab lab : labs) {
             addOptionalLibraries(needed.apply(lab));
         }

@@ -60,7 +60,7 @@ final class HandoutProjects {
 
     Map<Lab, List<String>> starters() {
         return projects.keySet().stream()
-                .collect(Collectors.toMap(lab -> lab, lab -> projects.get(lab).starter()));
+                .collect(Collectors.toMap(lab -> lab, lab -> projects.get(lab).starter(lab)));
     }
 
     /** The paths in the handout of the files that learners edit. */

@@ -8,7 +8,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,13 +74,28 @@ public final class HandoutUpdate {
     }
 
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
-        keepStarterChecksums(new StarterChanges(new KitFolder(tree)), files);
+        StarterChanges starters = new StarterChanges(new KitFolder(tree));
+        // With the checksums of the new starters, an untouched old one could look edited.
+        Map<String, String> checksums = new TreeMap<>();
+        for (Lab lab : repository.labs()) {
+            starters.handedOut(lab).ifPresent(checksum -> checksums.put(lab.id(), checksum));
+        }
         for (String path : git.filesOf(repository.base())) {
             if (!repository.isLearnerOwned(path) && repository.isRemovable(path)) {
                 Files.delete(tree.resolve(path));
             }
         }
         Handout.write(files, tree);
+        // The checksum of a tests-only lab also covers given tests, which have just been replaced.
+        for (Lab lab : repository.labs().stream().filter(Lab::isTestsOnly).toList()) {
+            checksums.put(lab.id(), starters.checksumOfTests(lab));
+        }
+        Path file = tree.resolve(StarterChanges.FILE);
+        Files.writeString(
+                file,
+                HandoutRepository.CHECKSUM
+                        .matcher(Files.readString(file))
+                        .replaceAll(line -> "$1=" + checksums.getOrDefault(line.group(1), line.group(2))));
     }
 
     /** The learners' files that were left as they are, although the kit has another version. */
@@ -98,18 +112,6 @@ public final class HandoutUpdate {
             }
         }
         return List.copyOf(differing.keySet());
-    }
-
-    /** Keeps the old starters' checksums. With new checksums, an untouched starter could look edited. */
-    private void keepStarterChecksums(StarterChanges starters, SortedMap<String, byte[]> files) throws IOException {
-        Map<String, String> kept = new TreeMap<>();
-        for (Lab lab : repository.labs()) {
-            starters.handedOut(lab).ifPresent(checksum -> kept.put(lab.id(), checksum));
-        }
-        String text = HandoutRepository.CHECKSUM
-                .matcher(new String(files.get(StarterChanges.FILE), StandardCharsets.UTF_8))
-                .replaceAll(line -> "$1=" + kept.getOrDefault(line.group(1), line.group(2)));
-        files.put(StarterChanges.FILE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private String message(List<Lab> allLabs) {

@@ -84,6 +84,11 @@ public enum Platform {
         return zip.isEmpty();
     }
 
+    /** Whether learners can read its grader. */
+    public boolean isPublic() {
+        return isWorkflow() || this == CLASSROOM50;
+    }
+
     /** Whether the platform keeps a score for each learner. */
     private boolean computesMark() {
         return !isWorkflow() && this != SHELL;
@@ -92,7 +97,8 @@ public enum Platform {
     /** How much of that lab's final mark it computes. */
     public MarkCoverage coverage(Lab lab) {
         boolean trusted = this == GRADESCOPE;
-        return new MarkCoverage(lab.terms(), trusted && lab.terms().parts().containsKey("tests"), trusted);
+        return new MarkCoverage(
+                lab.terms(), lab.isTestsOnly() || trusted && lab.terms().parts().containsKey("tests"), trusted);
     }
 
     /**
@@ -143,8 +149,9 @@ public enum Platform {
     }
 
     private void writeZip(Path file, KitFolder kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
-        BuiltGrader.Use use = this == CLASSROOM50 ? BuiltGrader.Use.PUBLIC_PACKAGE : BuiltGrader.Use.PRIVATE_PACKAGE;
-        boolean withTests = coverage(lab).tests();
+        BuiltGrader.Use use = isPublic() ? BuiltGrader.Use.PUBLIC_PACKAGE : BuiltGrader.Use.PRIVATE_PACKAGE;
+        // Each grader of a tests-only lab has its mutants already.
+        boolean withTests = coverage(lab).tests() && !lab.isTestsOnly();
         SortedMap<String, byte[]> jars = new BuiltGrader(
                         kit, List.of(lab), withTests ? BuiltGrader.Use.PACKAGE_FOR_TESTS : use)
                 .uncompressedJars();

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.Lab;
@@ -70,11 +71,15 @@ final class ProjectFiles {
         return files;
     }
 
-    /** The texts of the sources that learners edit. */
-    List<String> starter() {
-        return starter.keySet().stream()
-                .filter(path -> path.endsWith(".java") && (place.folder() + path).startsWith(place.sources()))
-                .map(path -> TextFile.decode(starter.get(path)))
+    /** The texts of the files whose change shows that a learner has begun the lab. */
+    List<String> starter(Lab lab) {
+        return files.keySet().stream()
+                .filter(path -> lab.isTestsOnly()
+                        ? StarterChanges.mayBeOfTests(lab, path)
+                        : starter.containsKey(path)
+                                && path.endsWith(".java")
+                                && (place.folder() + path).startsWith(place.sources()))
+                .map(path -> TextFile.decode((lab.isTestsOnly() ? files : starter).get(path)))
                 .toList();
     }
 

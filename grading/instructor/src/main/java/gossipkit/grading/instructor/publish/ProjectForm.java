@@ -61,13 +61,14 @@ record ProjectForm(Lab lab) implements HandoutForm {
 
     @Override
     public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
-        SortedMap<String, byte[]> entries = withHidden
+        // Mutants grade a tests-only lab, so none of its packages needs the teacher's tests.
+        SortedMap<String, byte[]> entries = withHidden && !lab.isTestsOnly()
                 ? lab.project().entries()
                 : new PublicProject(lab).entries(new LeakSearch(new ProjectFolder(kit.rootOf(lab))));
         if (lab.isTestsOnly()) {
             entries.put(
                     ProjectJar.rootOf(lab.id()) + ProjectJar.Folder.INDEX.path(false) + PublicMutants.FILE,
-                    new ObjectMapper().writeValueAsBytes(new GradedMutants(kit, lab).published()));
+                    new ObjectMapper().writeValueAsBytes(new GradedMutants(kit, lab).published(withHidden)));
         }
         return entries;
     }

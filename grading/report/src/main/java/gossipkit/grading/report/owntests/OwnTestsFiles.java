@@ -5,6 +5,8 @@ import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Writes the report on one learner's tests in all formats. It ends with the lines that explain the final mark. */
 public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
@@ -19,9 +21,15 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
     }
 
     public void write(OutputFolder folder) {
-        folder.write("tests.json", OwnTestsJson.of(report));
-        folder.write("tests.txt", OwnTestsText.of(report, Paint.PLAIN) + account());
-        folder.write("tests.md", OwnTestsText.markdown(report, account()));
-        folder.write("tests.html", Templates.fill("owntests/tests.jte", this));
+        contents().forEach(folder::write);
+    }
+
+    /** The text of each file, by its name. */
+    public Map<String, String> contents() {
+        return new TreeMap<>(Map.of(
+                "tests.json", OwnTestsJson.of(report),
+                "tests.txt", OwnTestsText.of(report, Paint.PLAIN) + account(),
+                "tests.md", OwnTestsText.markdown(report, account()),
+                "tests.html", Templates.fill("owntests/tests.jte", this)));
     }
 }

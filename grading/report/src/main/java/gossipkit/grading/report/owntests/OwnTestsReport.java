@@ -125,6 +125,13 @@ public record OwnTestsReport(
                 List.of());
     }
 
+    /** On a platform, learners can upload again, so a damaged or ambiguous upload scores 0, as for code. */
+    public OwnTestsReport forUpload() {
+        return verdict.hasScore() || verdict == Verdict.GRADER_ERROR
+                ? this
+                : new OwnTestsReport(kit, lab, subject, seed, isolation, Verdict.NOT_FOUND, reason, results, mutants);
+    }
+
     /** A name that a learner has chosen, safe to print. */
     public static String harmless(String name) {
         return Harmless.line(name, NAME_CHARS_MAX);

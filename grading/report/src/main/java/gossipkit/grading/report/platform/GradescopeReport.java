@@ -54,13 +54,23 @@ public final class GradescopeReport {
         return JsonText.of(root.put(SCORE, mark).put("output", output));
     }
 
-    private static ObjectNode tree(GradeReport report, String subject, int hintSteps) {
-        ObjectNode root = withScore(JsonNodeFactory.instance.objectNode(), report);
-        root.put("output", summary(report, subject, hintSteps));
+    /** The mark and the report in a lab where learners write only tests. It has no tasks, and so no boxes. */
+    public static String ofTests(String report, double mark) {
+        return JsonText.of(withOutput(JsonNodeFactory.instance.objectNode().put(SCORE, mark), report));
+    }
+
+    private static ObjectNode withOutput(ObjectNode root, String output) {
+        root.put("output", output);
         root.put("output_format", FORMAT);
         root.put("visibility", SHOWN);
         root.put("stdout_visibility", HIDDEN);
-        ArrayNode tests = root.putArray("tests");
+        root.putArray("tests");
+        return root;
+    }
+
+    private static ObjectNode tree(GradeReport report, String subject, int hintSteps) {
+        ObjectNode root = withScore(JsonNodeFactory.instance.objectNode(), report);
+        ArrayNode tests = withOutput(root, summary(report, subject, hintSteps)).withArrayProperty("tests");
         if (report.verdict() == Verdict.GRADED) {
             ItemText texts = new ItemText(subject, hintSteps);
             report.items().forEach(item -> addBox(tests, item, texts.inFull(item, BOX_BYTES_MAX)));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much of a course's final mark the autograder on a platform can compute. The code is always graded.
+ * How much of a course's final mark the autograder on a platform can compute. Any code is always graded.
  *
  * @param tests whether it can grade learners' tests, which takes the reference and the mutants
  * @param lateness whether it has a hand-in time that learners cannot forge

@@ -33,7 +33,7 @@ FROM_RUNNER = {
 
 
 def grade(scratch):
-    """Returns the folder with the reports."""
+    """Returns the folder with the reports, and whether the lab is passed."""
     with zipfile.ZipFile(Path(__file__).with_name("gossip-kit.zip")) as kit:
         kit.extractall(scratch)
     # A large grader is compressed with xz to fit the platform's size limit.
@@ -47,7 +47,16 @@ def grade(scratch):
     status = subprocess.call(command, env={**os.environ, "GOSSIPKIT_MARK": "yes"})
     if status not in STATUSES_WITH_REPORT:
         raise RuntimeError(f"grade.sh ended with exit code {status}")
-    return reports
+    return reports, status == 0
+
+
+def read_report(reports, passed):
+    """A lab in which learners write only tests has tests.json, and no tasks."""
+    if not (reports / "tests.json").exists():
+        return json.loads((reports / "report.json").read_text("utf-8"))
+    score = json.loads((reports / "tests.json").read_text("utf-8"))["score"]
+    mutants = {"id": "mutants killed", "points": score, "maxPoints": 100}
+    return {"items": [mutants], "score": score, "maxScore": 100, "passed": passed, "testsOnly": True}
 
 
 def row(name, passed, points, points_max):
@@ -112,14 +121,15 @@ def main():
     RESULT.unlink(missing_ok=True)
     RELEASE_BODY.unlink(missing_ok=True)
     with tempfile.TemporaryDirectory() as scratch:
-        reports = grade(Path(scratch))
-        report = json.loads((reports / "report.json").read_text("utf-8"))
+        reports, passed = grade(Path(scratch))
+        report = read_report(reports, passed)
         markdown = shortened((reports / "report.md").read_text("utf-8"))
         mark = float((reports / "mark.txt").read_text("utf-8"))
     RELEASE_BODY.write_text(markdown, "utf-8")
     RESULT.write_text(result(report, mark), "utf-8")
     status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
-    share = "" if mark == report["score"] else f" for the code, which earns {mark:.1f} points of the mark"
+    part = "tests, which earn" if report.get("testsOnly") else "code, which earns"
+    share = "" if mark == report["score"] else f" for the {part} {mark:.1f} points of the mark"
     set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}{share}")
     return 0
 

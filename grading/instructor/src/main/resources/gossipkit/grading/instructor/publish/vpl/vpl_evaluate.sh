@@ -22,7 +22,7 @@ fail() {
 }
 
 field() {
-  sed -n "s/^  \"$1\" *: *\"\{0,1\}\([A-Z_0-9.]*\).*/\1/p" "$out/grade/report.json"
+  sed -n "s/^  \"$1\" *: *\"\{0,1\}\([A-Z_0-9.]*\).*/\1/p" "$report"
 }
 
 # The jail server may still have the kit of a release that writes no mark.
@@ -43,8 +43,12 @@ scaled() {
 }
 
 GOSSIPKIT_MARK=yes "$kit/grade.sh" "$out/submission" "$out/grade" --unsafe >"$out/log" 2>&1
-case $? in
-  0 | 1 | 3) [ -f "$out/grade/report.json" ] || fail ;;
+status=$?
+report=$out/grade/report.json
+# The grade of a lab in which learners write only tests.
+[ ! -f "$out/grade/tests.json" ] || report=$out/grade/tests.json
+case $status in
+  0 | 1 | 3) [ -f "$report" ] || fail ;;
   *) fail ;;
 esac
 
