@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import javax.lang.model.SourceVersion;
 
 /**
  * Runs {@code lab import}: makes a lab from a teacher's project (the <i>exercise</i>), or updates such a lab. The lab
@@ -43,9 +43,8 @@ public final class LabImport {
 
     /** Throws a {@link UsageError} if no lab of a course can have that name. */
     public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
-        if (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab)) {
-            throw new UsageError(
-                    "\"" + lab + "\" cannot be the name of a lab: use only the letters a to z, and no keyword of Java");
+        if (!lab.matches(LabName.REGEX)) {
+            throw new UsageError("\"" + lab + "\" cannot be the name of a lab: " + LabName.RULE);
         } else if (Labs.namesOfKit().contains(lab) || CourseLayout.SHARED.contains(lab)) {
             throw new UsageError("the kit uses the name " + lab + " itself: choose another name");
         }

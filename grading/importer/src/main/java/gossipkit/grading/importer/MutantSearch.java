@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -11,6 +12,7 @@ import gossipkit.grading.importer.SourceMutations.Mutation;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
+import java.nio.file.Files;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Generates the mutants of an imported lab: keeps, as diffs, the mutations of the reference that the tests kill. */
 public final class MutantSearch {
@@ -158,7 +161,10 @@ public final class MutantSearch {
         String stem = (reference.lab() + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-"
                         + mutation.kind())
                 .replaceAll("-+", "-");
-        String id = stem + "-" + idCounters.merge(stem, 1, Integer::sum);
+        String id = Stream.generate(() -> stem + "-" + idCounters.merge(stem, 1, Integer::sum))
+                .filter(free -> !isOfAnotherLab(free))
+                .findFirst()
+                .orElseThrow();
         List<String> header = List.of(
                 "id: " + id,
                 "title: " + mutation.what() + " in " + place,
@@ -166,6 +172,14 @@ public final class MutantSearch {
                 "declared: " + killer.item().id(),
                 "wrong: PIT, in line " + mutation.line() + " of " + mutation.file() + ": " + mutation.what());
         diffs.put(id, runner.subjects().mutants().module().diff(id, header, reference.files(), files));
+    }
+
+    /** The ids of {@code nameTag()} in the lab robot, and of {@code tag()} in robot-name, begin alike. */
+    private boolean isOfAnotherLab(String id) {
+        return ActiveCourse.folder().stream()
+                .anyMatch(course -> course.ownLabs().stream()
+                        .filter(other -> !other.equals(reference.lab().id()))
+                        .anyMatch(other -> Files.exists(course.diffsOf(other).resolve(id + ".diff"))));
     }
 
     /** Learners see ids and titles, so these name only what the starter has. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -68,7 +69,7 @@ final class QuizCommand extends Subcommand {
 
     /** A plain word is a lab, unless there is a file of that name. */
     private static boolean namesFile(String argument) {
-        return !argument.matches("[a-z]+") || Files.isRegularFile(Path.of(argument));
+        return !argument.matches(LabName.REGEX) || Files.isRegularFile(Path.of(argument));
     }
 
     private QuizReport gradeFile(Lab lab, Path sheet) {

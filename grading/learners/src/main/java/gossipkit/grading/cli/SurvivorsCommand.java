@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.SurvivorsText;
 import java.io.IOException;
@@ -119,7 +120,7 @@ final class SurvivorsCommand extends Subcommand {
     }
 
     private static List<PitFile.Entry> mutations(PitFile results, Lab lab) {
-        return results.in("gossipkit.exercise." + lab);
+        return results.in(SubjectPackage.ofLearners(lab));
     }
 
     private UsageError noResults(List<Lab> asked) {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.SubjectPackage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class PitXml {
     }
 
     private static List<PitFile.Entry> ofReference(PitFile file, Lab lab) {
-        return file.in("gossipkit.solution." + lab);
+        return file.in(SubjectPackage.ofReference(lab));
     }
 
     /**

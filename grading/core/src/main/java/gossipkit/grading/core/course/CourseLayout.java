@@ -1,5 +1,6 @@
 package gossipkit.grading.core.course;
 
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Validates a course folder. It refuses files that the kit would ignore, such as a misplaced hidden check. */
@@ -15,8 +15,6 @@ public final class CourseLayout {
 
     private static final List<String> TOP_LEVEL_NAMES =
             List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs");
-
-    private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
     /** Folder and package names that the kit uses itself, so no lab may have them. */
     public static final List<String> SHARED = List.of(
@@ -114,8 +112,11 @@ public final class CourseLayout {
 
     private void checkOwnLab(Path folder) {
         String lab = nameOf(folder);
-        if (!LAB_NAME.matcher(lab).matches() || SourceVersion.isKeyword(lab)) {
-            throw new UsageError(folder + ": the name of a lab has only the letters a to z, and is no keyword of Java");
+        if (!course.isProject(lab) && (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab))) {
+            throw new UsageError(folder + ": unless a lab is imported, its name has only the letters a to z,"
+                    + " and is no keyword of Java");
+        } else if (!lab.matches(LabName.REGEX)) {
+            throw new UsageError(folder + " cannot be the name of a lab: " + LabName.RULE);
         }
         if (kitLabs.contains(lab) || SHARED.contains(lab)) {
             throw new UsageError(folder + ": the kit uses the name " + lab + " itself. Give your lab another name");

@@ -2,6 +2,7 @@ package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.SourceOutline;
@@ -45,7 +46,7 @@ public final class PackageRelocation {
 
         ProjectOutline project = lab.project().outline();
         List<String> oldPackages =
-                new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), "gossipkit.solution." + lab));
+                new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), SubjectPackage.ofReference(lab)));
         if (!project.converted()) {
             oldPackages.add(lab.vocabulary());
         }
@@ -56,8 +57,8 @@ public final class PackageRelocation {
 
     /** The relocation for checks that are written in the kit's packages. */
     public static PackageRelocation ofChecks(String lab, ProjectOutline project) {
-        String tests = "gossipkit.tests." + lab;
-        return new PackageRelocation(project, List.of(tests, tests + ".hidden", "gossipkit." + lab));
+        String tests = "gossipkit.tests." + LabName.inJava(lab);
+        return new PackageRelocation(project, List.of(tests, tests + ".hidden", "gossipkit." + LabName.inJava(lab)));
     }
 
     /** Whether the file would be moved. */

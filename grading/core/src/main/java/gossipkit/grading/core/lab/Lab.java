@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * A lab, as its card says: the file {@code lab.yaml} beside its checks.
  *
- * @param id its name in commands, folders and packages
+ * @param id its {@link LabName}
  * @param place in the course, from 1; labs of the same place come by name
  * @param title what it is about
  * @param hours how long it takes
@@ -263,7 +264,7 @@ public record Lab(
 
     /** The package of what the learner's class speaks of. */
     public String vocabulary() {
-        return api().map(Class::getPackageName).orElse("gossipkit." + id);
+        return api().map(Class::getPackageName).orElse("gossipkit." + LabName.inJava(id));
     }
 
     /** All items, those of the bonus last. */

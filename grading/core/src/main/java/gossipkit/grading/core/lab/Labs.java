@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
@@ -27,7 +28,7 @@ public final class Labs {
     /** The one that is meant where none is named. */
     public static final String FLAGSHIP = "swim";
 
-    private static final Pattern NAME = Pattern.compile("[a-z]+");
+    private static final Pattern NAME = Pattern.compile(LabName.REGEX);
     private static final String FOLDER = "gossipkit/tests/";
     private static final String CARD = "/lab.yaml";
     private static final Map<String, CardNode> CARDS = new ConcurrentHashMap<>();

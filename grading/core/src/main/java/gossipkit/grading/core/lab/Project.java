@@ -191,7 +191,7 @@ public final class Project {
 
     /** Where a handout stores one of the {@link #entries} outside the jar, since Maven needs a library as a file. */
     public static String pathInHandout(String entry) {
-        return entry.replaceFirst(ProjectJar.rootOf("(\\w+)") + "project/", "labs/$1/");
+        return entry.replaceFirst(ProjectJar.rootOf("([^/]+)") + "project/", "labs/$1/");
     }
 
     private List<Path> jarsIn(Folder folder) {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -79,7 +80,7 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives, below the root. */
     public static String placeOf(Lab lab) {
-        return "exercise/src/main/java/gossipkit/exercise/" + lab;
+        return "exercise/src/main/java/gossipkit/exercise/" + LabName.inJava(lab.id());
     }
 
     /** Where the learner's class of that lab lives. */
@@ -160,7 +161,7 @@ public record KitFolder(Path root) {
         return rootOf(lab)
                 .resolve(project(lab)
                         .map(ProjectPlace::tests)
-                        .orElse("exercise/src/test/java/gossipkit/exercise/" + lab));
+                        .orElse("exercise/src/test/java/gossipkit/exercise/" + LabName.inJava(lab.id())));
     }
 
     /** Right implementations unlike the reference, a folder each; a learners' kit has none. */

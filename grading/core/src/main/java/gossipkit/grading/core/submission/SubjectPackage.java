@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import java.util.List;
@@ -20,7 +21,12 @@ public final class SubjectPackage {
 
     /** The package of the learner's class. */
     public static String ofLearners(Lab lab) {
-        return OF_LEARNERS + lab;
+        return OF_LEARNERS + LabName.inJava(lab.id());
+    }
+
+    /** The kit's package for the reference. */
+    public static String ofReference(Lab lab) {
+        return OF_REFERENCES + LabName.inJava(lab.id());
     }
 
     /** The package that messages recommend for a learner's tests. */
@@ -57,7 +63,7 @@ public final class SubjectPackage {
     /** Whether that is the kit's package for the learner's class, or for the reference. */
     public static boolean isAccepted(Lab lab, String packageName) {
 
-        return packageName.equals(ofLearners(lab)) || packageName.equals(OF_REFERENCES + lab);
+        return packageName.equals(ofLearners(lab)) || packageName.equals(ofReference(lab));
     }
 
     /** Whether a package belongs to the JDK or to the kit, and so is never taken from a submission. */

@@ -49,7 +49,10 @@ final class LabCommand extends Subcommand {
                 "Each test class becomes a task. See grading/docs/IMPORTING.md."
             })
     int importFrom(
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.")
+            @Parameters(
+                            index = "0",
+                            paramLabel = "NAME",
+                            description = "Name of the lab: lower-case letters, digits and hyphens.")
                     String name,
             @Parameters(
                             index = "1",

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
@@ -26,6 +27,7 @@ public record HuntTask(Lab lab, String instructions, String test) {
     private static String fillIn(String template, Lab lab) {
         return Resource.text(HuntTask.class, template)
                 .replace("@lab@", lab.id())
+                .replace("@package@", LabName.inJava(lab.id()))
                 .replace("@class@", lab.exercise().className())
                 .replace("@vocabulary@", lab.vocabulary())
                 .replace("@course@", MarkdownText.course(lab.terms()));

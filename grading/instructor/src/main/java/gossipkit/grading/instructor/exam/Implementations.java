@@ -10,6 +10,7 @@ import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.Samples;
@@ -92,6 +93,6 @@ public final class Implementations {
 
     /** A source file of the reference, moved into the package of the learner's class. */
     static String inLearnersPackage(String text, Lab lab) {
-        return text.replace("gossipkit.solution." + lab, "gossipkit.exercise." + lab);
+        return text.replace(SubjectPackage.ofReference(lab), SubjectPackage.ofLearners(lab));
     }
 }

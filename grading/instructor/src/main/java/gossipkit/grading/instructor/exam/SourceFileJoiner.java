@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class SourceFileJoiner {
                         Implementations.inLearnersPackage(text, sources.lab()).lines())
                 .filter(line -> !line.startsWith("package "))
                 .forEach(line -> (line.startsWith("import ") ? imports : body).add(line));
-        return "package gossipkit.exercise." + sources.lab() + ";\n\n" + String.join("\n", imports) + "\n"
+        return "package " + SubjectPackage.ofLearners(sources.lab()) + ";\n\n" + String.join("\n", imports) + "\n"
                 + String.join("\n", body) + "\n";
     }
 }

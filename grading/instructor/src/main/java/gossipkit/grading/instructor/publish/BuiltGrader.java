@@ -141,7 +141,7 @@ final class BuiltGrader {
     }
 
     private static boolean isCardOfAnother(String path, Collection<Lab> labs) {
-        return path.matches("gossipkit/tests/[a-z]+/lab\\.yaml")
+        return path.matches("gossipkit/tests/[^/]+/lab\\.yaml")
                 && labs.stream().noneMatch(lab -> path.contains("/" + lab + "/"));
     }
 

@@ -112,7 +112,7 @@ final class Contents {
 
     /** Whether that source or class stays with the instructor: hidden checks, and the scenes of a viva. */
     static boolean isHidden(String path) {
-        return path.matches("(.*/)?gossipkit/tests/[a-z]+/(hidden|viva)/.*");
+        return path.matches("(.*/)?gossipkit/tests/[^/]+/(hidden|viva)/.*");
     }
 
     /** The content of each file, by its path in the handout with {@code /} between its parts. */

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class HandoutRepository {
 
     /** A line of {@link StarterChanges#FILE}. */
-    static final Pattern CHECKSUM = Pattern.compile("(?m)^([a-z]+)=(.*)");
+    static final Pattern CHECKSUM = Pattern.compile("(?m)^(" + LabName.REGEX + ")=(.*)");
 
     private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
     /** Files other than the starter that learners edit, once they have them. */
@@ -31,7 +32,7 @@ public final class HandoutRepository {
     private static final Pattern REMOVABLE = Pattern.compile("(exercise|tests)/.*|LICENSE");
 
     /** Matches all folders of a path. Group 1 is the folder of an imported project, if any. */
-    private static final String BELOW_PROJECT = "^(labs/[a-z]+/)?(?:.*/)?";
+    private static final String BELOW_PROJECT = "^(labs/[^/]+/)?(?:.*/)?";
 
     private final Path folder;
     private final Git git;

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
@@ -23,9 +24,9 @@ record Placed(String resource, String path) {
     private static final long MINUTES_MIN = 30;
 
     /** The Java release, the labs and the timeout in a written file. */
-    private static final Pattern FILLED_IN = Pattern.compile(
-            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+"
-                    + "|\\d+(?=( minutes)? # set by)");
+    private static final Pattern FILLED_IN =
+            Pattern.compile("(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)"
+                    + LabName.REGEX + "|(?<=labs=\"|only=\")[a-z0-9 -]+" + "|\\d+(?=( minutes)? # set by)");
 
     /**
      * What is in it, for that lab.

@@ -48,7 +48,7 @@ final class PublicProject {
     /** Whether that entry is a jar of the lab's folder {@code lib} or {@code offered}. */
     static boolean isLibrary(String path) {
         return Stream.of(Folder.LIBRARIES, Folder.TEST_LIBRARIES, Folder.OFFERED)
-                .anyMatch(folder -> path.matches(ProjectJar.rootOf("[a-z]+") + folder.path(false) + ".+"));
+                .anyMatch(folder -> path.matches(ProjectJar.rootOf("[^/]+") + folder.path(false) + ".+"));
     }
 
     /** The ids of the tasks whose checks are all hidden. */

@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.SubjectPackage;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class TaskTests {
 
     private static final String GUARANTEES = "GuaranteesTest";
     private static final String CLASS = """
-            package gossipkit.exercise.%1$s;
+            package %1$s;
 
             import gossipkit.grading.junit.ItemTests;
             import gossipkit.grading.junit.TaskChecks;
@@ -65,7 +66,9 @@ final class TaskTests {
             String title = "Task " + item.number() + ": " + item.id().replace('_', ' ');
             String call = "of(\"" + lab + "\", \"" + item.id() + "\")";
             String methods = methods(lab, catalogue.of(item));
-            tests.put(path(lab, nameOf(item)), CLASS.formatted(lab, title, item.number(), nameOf(item), call, methods));
+            tests.put(
+                    path(lab, nameOf(item)),
+                    CLASS.formatted(SubjectPackage.ofLearners(lab), title, item.number(), nameOf(item), call, methods));
         }
         if (!lab.guarantees().isEmpty()) {
             String call = "ofGuarantees(\"" + lab + "\")";
@@ -73,7 +76,13 @@ final class TaskTests {
             // They run last: the short run of a task is nearer to the cause.
             tests.put(
                     path(lab, GUARANTEES),
-                    CLASS.formatted(lab, "Guarantees", "Integer.MAX_VALUE", GUARANTEES, call, methods));
+                    CLASS.formatted(
+                            SubjectPackage.ofLearners(lab),
+                            "Guarantees",
+                            "Integer.MAX_VALUE",
+                            GUARANTEES,
+                            call,
+                            methods));
         }
         return tests;
     }
@@ -103,7 +112,7 @@ final class TaskTests {
     }
 
     private static String path(Lab lab, String className) {
-        return "grading/src/test/java/gossipkit/exercise/" + lab + "/" + className + ".java";
+        return "grading/src/test/java/" + SubjectPackage.ofLearners(lab).replace('.', '/') + "/" + className + ".java";
     }
 
     /** {@code ProbeCycleTest} for {@code probe_cycle}. */
