@@ -92,6 +92,24 @@ class LabImportTest {
     }
 
     @Test
+    @Tag("long")
+    void onlyADisabledTestGetsTheAdviceToIncludeIt() throws IOException {
+        String summary = pile("", "").with("in/MoreTest.java", """
+                import org.junit.jupiter.api.*;
+                class MoreTest {
+                    @Test @Disabled void later() { new Pile().top(); }
+                    @Test void never() { Assumptions.assumeTrue(new Pile().top() > 1); }
+                    @Nested @Disabled class Group { @Test void inner() { new Pile().top(); } }
+                }""").with("in/OldTest.java", """
+                public class OldTest { @org.junit.Test @org.junit.Ignore public void old() { new Pile().top(); } }
+                """).importWith(SampleExercise.DEFAULTS);
+
+        assertThat(summary.lines().filter(line -> line.contains("--include-disabled")))
+                .map(line -> line.replaceAll(".*[.-](later|inner|old|never):.*", "$1"))
+                .containsExactlyInAnyOrder("later", "inner", "old");
+    }
+
+    @Test
     void anExpressionOnSeveralLinesKeepsItsMutants() throws IOException {
         assertThat(pile("int f(int a) {\nreturn Math.abs(\na * 3\n+ 1); }", "assert new Pile().f(2) == 7;")
                         .importWith(SampleExercise.DEFAULTS))
@@ -153,7 +171,7 @@ class LabImportTest {
     @Test
     void anImportedLabGivesTheSameReportAtHomeAndInTheSandbox() throws IOException, InterruptedException {
         assertThat(importFrom(SHELF))
-                .contains("filling.is-not-ready: it is skipped", "filling.a-new-book-is-there: it passes without")
+                .contains("filling.is-not-ready: it is disabled", "filling.a-new-book-is-there: it passes without")
                 .contains("each test runs alone (isolateTests)")
                 .containsPattern("[1-9]\\d of \\d+ mutants");
         Files.writeString(folder.resolve("course/course.yaml"), "");

@@ -96,6 +96,10 @@ public final class LabImport {
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
                             + new LabChanges(earlier, draft, summary.checks()).text(staging, backup())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
+            if (earlier.exists() && options.includeDisabled()) {
+                text +=
+                        "\nA disabled test counts only if lab.yaml gives it a weight, and does not list it under leftOut.\n";
+            }
             String lists = new HandoutSummary(draft).text();
             install(staging);
             return text + lists + summary.starterWarning();

@@ -1,5 +1,7 @@
 package gossipkit.grading.importer;
 
+import java.util.stream.Stream;
+import java.lang.reflect.AnnotatedElement;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
@@ -164,7 +166,7 @@ public final class LabTrial {
                 }
                 switch (kind) {
                     case PASSED -> checks.putIfAbsent(check, answer.usage());
-                    case SKIPPED -> leftOut.put(check.id(), "it is skipped, or does not run to its end");
+                    case SKIPPED -> leftOut.put(check.id(), whySkipped(check));
                     case FORBIDDEN -> problems.add(answer.ending().message());
                     default ->
                         problems.add("the reference fails " + check.id() + (seed > 1 ? " with the seed " + seed : "")
@@ -186,6 +188,15 @@ public final class LabTrial {
                             + (more > 0 ? "\n  and " + more + " more" : "")
                             + "\nCorrect the reference or the test, or leave the test out with --exclude. Each test class runs alone.");
         }
+    }
+
+    private String whySkipped(CheckInfo check) {
+        boolean isDisabled = Stream.concat(Stream.of(check.method(), check.type()), check.nested().stream())
+                .flatMap((AnnotatedElement place) -> Stream.of(place.getAnnotations()))
+                .anyMatch(mark -> mark.annotationType().getSimpleName().matches("Disabled|Ignore"));
+        return isDisabled && !lab.project().outline().includeDisabled()
+                ? "it is disabled. A new import with --include-disabled counts it"
+                : "it is skipped, or does not run to its end";
     }
 
     private static String reason(Ending ending, CheckInfo check) {
