@@ -1,7 +1,5 @@
 package gossipkit.grading.importer;
 
-import java.util.stream.Stream;
-import java.lang.reflect.AnnotatedElement;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
@@ -25,6 +23,7 @@ import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The trial run of {@code lab import}: runs a lab's tests on its reference, its starter and generated mutants. */
 public final class LabTrial {
@@ -132,9 +132,9 @@ public final class LabTrial {
                         || reference.files().values().stream().anyMatch(randomness.asPredicate())
                 ? SEEDS
                 : 1;
-        progress.accept("running the tests on the reference");
         CompiledSubject compiled = runner.subjects().compile(reference);
-        tryReference(runner.link(compiled), all, seeds);
+        tryReference(runner.link(compiled), all, seeds, progress);
+        progress.accept("running the tests on the starter");
         boolean starterHasRun = tryStarter(starter);
         leaveOutFreeTests(new FreeTests(runner, compiled, limitFactor()), starterHasRun);
         return new Result(
@@ -152,12 +152,13 @@ public final class LabTrial {
         return new Submission(name, Optional.empty(), name, new TreeMap<>(Map.of(name, folder))).read(lab);
     }
 
-    private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
+    private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds, Consumer<String> progress) {
         Set<String> problems = new LinkedHashSet<>();
         CallLimits limits = CallLimits.times(LIMIT_FACTOR_MAX);
         boolean failuresPassAlone = true;
         for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
             for (CheckInfo check : all) {
+                progress.accept("running the task " + check.item().id() + " on the reference");
                 CheckAnswer answer = runner.run(reference, check, seed, limits);
                 rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
                 Kind kind = answer.ending().kind();

@@ -124,23 +124,33 @@ public final class MutantSearch {
                 .thenComparing(CheckInfo::item)
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
                 .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
-        for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
-            CallLimits limits =
-                    new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
-            Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
-                    .mapToObj(seed ->
-                            runner.run(mutant, check, seed, limits).ending().kind())
-                    .filter(kind -> kind != Kind.FAILED && kind != Kind.CRASHED)
-                    .findFirst();
-            if (noKill.isEmpty()) {
-                return Optional.of(check);
-            } else if (noKill.get() == Kind.ENDLESS || noKill.get() == Kind.FORBIDDEN) {
-                stopped++;
-                return Optional.empty();
+        for (CheckInfo next : checks.keySet().stream().sorted(order).toList()) {
+            Optional<CheckInfo> failed = runner.runUntilFailure(mutant, next, 1, limitsOf(next));
+            for (CheckInfo check : Stream.concat(failed.filter(checks::containsKey).stream(), Stream.of(next))
+                    .toList()) {
+                Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
+                        .mapToObj(seed -> outcome(mutant, check, seed))
+                        .filter(kind -> !kind.isFailure())
+                        .findFirst();
+                if (noKill.isEmpty()) {
+                    return Optional.of(check);
+                } else if (noKill.get() == Kind.ENDLESS || noKill.get() == Kind.FORBIDDEN) {
+                    stopped++;
+                    return Optional.empty();
+                }
             }
         }
         survived++;
         return Optional.empty();
+    }
+
+    private Kind outcome(LinkedSubject mutant, CheckInfo check, int seed) {
+        runner.runUntilFailure(mutant, check, seed, limitsOf(check));
+        return runner.run(mutant, check, seed, limitsOf(check)).ending().kind();
+    }
+
+    private CallLimits limitsOf(CheckInfo check) {
+        return new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
     }
 
     /** The tests of a class run together, so the test that needs most sets the limit for all. */

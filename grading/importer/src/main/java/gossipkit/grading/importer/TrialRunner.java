@@ -30,6 +30,15 @@ record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
                         == Kind.PASSED;
     }
 
+    /** Runs the class of that check until a test fails. That spares a mutant the later tests, which may be slow. */
+    Optional<CheckInfo> runUntilFailure(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
+        try {
+            return new TestClassRun(check, subject, sandbox, seed, limits).runUntilFailure();
+        } catch (HostGone reportedByRun) {
+            return Optional.empty();
+        }
+    }
+
     /** Runs one check, without shrinking. A run that is cut off, or whose process dies, is reported as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {

@@ -33,6 +33,7 @@ public final class TestClassRun {
     private CheckRequest running;
     private boolean hasBegun; // whether any test of the current execution has started
     private boolean traced;
+    private boolean endsAtFailure;
 
     /** The limits apply to each test of the class. */
     public TestClassRun(
@@ -78,6 +79,23 @@ public final class TestClassRun {
         return answer;
     }
 
+    /** Runs the class only until one of its tests fails, and returns that test. The answers so far are cached. */
+    public Optional<CheckInfo> runUntilFailure() {
+        endsAtFailure = true;
+        if (isShared(check)) {
+            runClass();
+        }
+        return failedTest();
+    }
+
+    private Optional<CheckInfo> failedTest() {
+        return CheckCatalogue.classOf(check).stream()
+                .filter(one -> Optional.ofNullable(cachedAnswers.get(request(one, check.hidden(), 0)))
+                        .filter(answer -> answer.ending().kind().isFailure())
+                        .isPresent())
+                .findFirst();
+    }
+
     /** Runs the check again, and records its calls. These answers are cached separately from the graded ones. */
     public CheckAnswer traced(int shrinkTries) {
         TestClassRun again = new TestClassRun(check, subject, sandbox, seed, limits);
@@ -98,7 +116,7 @@ public final class TestClassRun {
                 .map(one -> request(one, check.hidden(), 0))
                 .collect(Collectors.toCollection(ArrayList::new));
         boolean again = !left.isEmpty();
-        while (again && cached().isEmpty()) {
+        while (again && cached().isEmpty() && !(endsAtFailure && failedTest().isPresent())) {
             Map<CheckRequest, CheckAnswer> answers = execute(List.copyOf(left));
             boolean noneCutOffYet = true;
             for (Map.Entry<CheckRequest, CheckAnswer> entry : answers.entrySet()) {
@@ -109,7 +127,7 @@ public final class TestClassRun {
                 noneCutOffYet &= !kind.isCutOff();
             }
             // Some errors end the whole execution.
-            boolean endedEarly = answers.size() < left.size() && answers.containsKey(running);
+            boolean endedEarly = !endsAtFailure && answers.size() < left.size() && answers.containsKey(running);
             again = left.removeIf(one -> isCutOff(answers.get(one)) || endedEarly && one == running) && !left.isEmpty();
         }
     }
@@ -136,8 +154,10 @@ public final class TestClassRun {
         running = requests.get(0);
         hasBegun = false;
         AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
+        List<CheckRequest> sent =
+                endsAtFailure ? requests.stream().map(CheckRequest::endingRun).toList() : requests;
         try {
-            sandbox.run(subject, check.hidden(), requests, progress -> {
+            sandbox.run(subject, check.hidden(), sent, progress -> {
                 slow.set(progress.slowCall());
                 if (progress.slowCall().isEmpty()) {
                     running = requests.get(progress.index());

@@ -33,6 +33,11 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
         /** Earlier tests have used up the time of the task, or were stopped in the same loop. */
         NOT_RUN;
 
+        /** Whether the test ran to a wrong result or an exception. */
+        public boolean isFailure() {
+            return this == FAILED || this == CRASHED;
+        }
+
         /** Whether the test was cut off, and so has not cleaned up for the next one. */
         public boolean isCutOff() {
             return this == ENDLESS || this == HUNG || this == DIED || this == NOT_RUN;

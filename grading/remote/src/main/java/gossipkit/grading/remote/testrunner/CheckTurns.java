@@ -33,6 +33,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final Set<RunningCheck> discovered = new HashSet<>();
     private final Set<UniqueId> unfinishedIds = new HashSet<>();
     private volatile RunningCheck current;
+    private boolean cancelled;
 
     CheckTurns(List<RunningCheck> checks, Printed printed, SlowCallWatch watch) {
         this.checks = checks;
@@ -87,6 +88,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
 
     @Override
     public void executionStarted(TestIdentifier test) {
+        leaveIfCancelled();
         unfinishedIds.add(test.getUniqueIdObject());
         switchTurnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
         if (test.isTest() && current.hasEndedTimedRow()) {
@@ -99,12 +101,18 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
+        leaveIfCancelled();
         deliverResult(test, RunningCheck::skip);
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         UniqueId id = test.getUniqueIdObject();
+        if (!cancelled && result.getStatus() == TestExecutionResult.Status.FAILED && mayCancelAfter(test)) {
+            current.finished(test, result);
+            cancelled = true;
+        }
+        leaveIfCancelled();
         if (unfinishedIds.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
             current.skip();
         }
@@ -113,6 +121,22 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         if (test.isTest() && current.needsNewTurn()) {
             endTurn();
             begin(current);
+        }
+    }
+
+    /** Cancelling skips the clean-up of the class, which may have to end threads. */
+    private boolean mayCancelAfter(TestIdentifier test) {
+        return current.request().endsRun()
+                && test.isTest()
+                && (checks.size() == 1 || pending.keySet().stream().anyMatch(test.getUniqueIdObject()::hasPrefix))
+                && current.meter().stopped().isEmpty()
+                && TestThreads.others().isEmpty();
+    }
+
+    /** JUnit 5 cannot cancel a run, and it swallows all that a listener throws, except for this error. */
+    private void leaveIfCancelled() {
+        if (cancelled) {
+            throw new OutOfMemoryError("the run is cancelled");
         }
     }
 
