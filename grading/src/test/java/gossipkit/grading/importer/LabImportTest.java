@@ -15,6 +15,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
+import gossipkit.grading.instructor.publish.ProjectContent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -94,19 +95,42 @@ class LabImportTest {
     @Test
     @Tag("long")
     void onlyADisabledTestGetsTheAdviceToIncludeIt() throws IOException {
-        String summary = pile("", "").with("in/MoreTest.java", """
-                import org.junit.jupiter.api.*;
-                class MoreTest {
+        String summary = pile("", "")
+                .with("in/MoreTest.java", """
+                import java.util.List; import org.junit.jupiter.api.*; class MoreTest {
                     @Test @Disabled void later() { new Pile().top(); }
                     @Test void never() { Assumptions.assumeTrue(new Pile().top() > 1); }
                     @Nested @Disabled class Group { @Test void inner() { new Pile().top(); } }
-                }""").with("in/OldTest.java", """
+                }""")
+                .with("in/OldTest.java", """
                 public class OldTest { @org.junit.Test @org.junit.Ignore public void old() { new Pile().top(); } }
-                """).importWith(SampleExercise.DEFAULTS);
+                """)
+                .importWith(SampleExercise.DEFAULTS);
 
         assertThat(summary.lines().filter(line -> line.contains("--include-disabled")))
                 .map(line -> line.replaceAll(".*[.-](later|inner|old|never):.*", "$1"))
                 .containsExactlyInAnyOrder("later", "inner", "old");
+    }
+
+    @Test
+    @Tag("long")
+    void dataOfAnyEndingReachesTheTestsAndTheHandout() throws IOException {
+        String reads = """
+                assert PileTest.class.getResourceAsStream("/Test.java").read() == 'c';
+                assert PileTest.class.getResourceAsStream("/tiny.class").read() == 'x';
+                assert java.nio.file.Files.readString(java.nio.file.Path.of("cases/Open.java")).endsWith("{");
+                """;
+        String summary = pile("", "try { " + reads + "} catch (java.io.IOException e) { assert false; } Tool.use();")
+                .with("in/src/test/resources/Test.java", "class Test { broken")
+                .with("in/src/test/resources/tiny.class", "x")
+                .with("in/cases/Open.java", "package far.away; class Open {")
+                .with("in/resources/Tool.java", "class Tool { static void use() {} }")
+                .importWith(SampleExercise.DEFAULTS);
+
+        assertThat(summary).contains("the reference gets 100");
+        assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own")))
+                .containsKeys("src/test/resources/Test.java", "src/test/resources/tiny.class", "cases/Open.java")
+                .containsKey("src/main/java/Tool.java");
     }
 
     @Test

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraphSearch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.DataFiles;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.IOException;
@@ -147,9 +148,12 @@ final class ExerciseFolder {
         return path.endsWith(".java") || !isAskedFor && !isRead;
     }
 
+    private static boolean isBuildProduct(String path) {
+        return BUILD_PRODUCT.matcher(path).matches() && !(path.endsWith(".class") && DataFiles.isResource(path));
+    }
+
     static boolean isUsuallyBuildOutput(String path) {
-        return BUILD_PRODUCT.matcher(path).matches()
-                || IN_OUTPUT_FOLDER.matcher(path).matches();
+        return isBuildProduct(path) || IN_OUTPUT_FOLDER.matcher(path).matches();
     }
 
     private static Path realFolder(Path folder) {
@@ -183,13 +187,14 @@ final class ExerciseFolder {
                     .forEach((path, file) ->
                             files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
         }
-        files.keySet().removeIf(IGNORED.asMatchPredicate().or(BUILD_PRODUCT.asMatchPredicate()));
+        files.keySet().removeIf(IGNORED.asMatchPredicate().or(ExerciseFolder::isBuildProduct));
         return files;
     }
 
     private static List<ExerciseSource> sourcesIn(SortedMap<String, Path> files) {
+        Set<String> data = DataFiles.javaAmong(files);
         return files.keySet().stream()
-                .filter(path -> path.endsWith(".java"))
+                .filter(path -> path.endsWith(".java") && !data.contains(path))
                 .filter(IGNORED.asMatchPredicate()
                         .or(IN_OUTPUT_FOLDER.asMatchPredicate())
                         .negate())
@@ -208,7 +213,7 @@ final class ExerciseFolder {
                 .collect(Collectors.toSet());
         found.keySet()
                 .removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", "")))
-                        .or(BUILD_PRODUCT.asMatchPredicate()));
+                        .or(ExerciseFolder::isBuildProduct));
         if (root.startsWith(folder)) {
             // A folder that also holds the solution is the teacher's own, with the teacher's notes.
             found.keySet()
@@ -284,6 +289,11 @@ final class ExerciseFolder {
     /** All files, by their paths in the lab's project. */
     SortedMap<String, Path> files() {
         return files;
+    }
+
+    /** Whether that file is Java code, and not one of the {@link DataFiles}. */
+    boolean isCode(String path) {
+        return javaFiles.stream().anyMatch(one -> one.path().equals(path));
     }
 
     /** The reference and the tests, in the order of their paths. */

@@ -35,6 +35,7 @@ final class HandoutTrial {
     private static final Pattern PATH = Pattern.compile("[\\p{L}\\w./\\\\+-]+");
 
     private final Path lab;
+    private final ProjectFolder project;
     private final Path exercise;
     private final SortedMap<String, byte[]> handout;
     private final JavaRelease release;
@@ -45,7 +46,7 @@ final class HandoutTrial {
         this.exercise = exercise;
         this.handout = handout;
         this.release = release;
-        ProjectFolder project = new ProjectFolder(lab);
+        project = new ProjectFolder(lab);
         reference = project.roles().keySet().stream()
                 .filter(path -> project.roles().get(path) == FileRole.LEARNER && isClass(path))
                 .map(path -> ExerciseSource.read(path, project.project().resolve(path)))
@@ -67,16 +68,15 @@ final class HandoutTrial {
                 + "  Correct that, and repeat the import with --update. --given FILE hands a file out, and --starter DIR a whole folder.\n";
     }
 
-    private static boolean isClass(String path) {
-        return path.endsWith(".java") && !path.endsWith("-info.java");
+    private boolean isClass(String path) {
+        return project.isCode(path) && !path.endsWith("-info.java");
     }
 
     private List<String> compileErrors() throws IOException {
         List<String> errors = new ArrayList<>();
         List<ExerciseSource> sources = new ArrayList<>(reference);
         Path root = lab.resolve("handout").toAbsolutePath();
-        for (String path :
-                handout.keySet().stream().filter(HandoutTrial::isClass).toList()) {
+        for (String path : handout.keySet().stream().filter(this::isClass).toList()) {
             ExerciseSource source = ExerciseSource.of(path, root.resolve(path), TextFile.decode(handout.get(path)));
             // The kit's compiler accepts any name for a file, but a learner's javac does not.
             SourceOutline.of(source.text())

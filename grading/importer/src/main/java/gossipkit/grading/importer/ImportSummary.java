@@ -88,7 +88,7 @@ record ImportSummary(
             roles.with(role)
                     .forEach(source -> rows.add(List.of(source.path(), role.key(), whatLearnersGet(source, role))));
             pathsWith(role)
-                    .filter(path -> !path.endsWith(".java"))
+                    .filter(path -> !roles.exercise().folder().isCode(path))
                     .forEach(path -> rows.add(List.of(
                             path,
                             role.key(),

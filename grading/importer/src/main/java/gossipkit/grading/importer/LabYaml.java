@@ -60,7 +60,7 @@ final class LabYaml {
             javaRoles.with(role).forEach(source -> roles.put(source.path(), role));
         }
         javaRoles.exercise().folder().files().keySet().stream()
-                .filter(path -> path.endsWith(".java"))
+                .filter(javaRoles.exercise().folder()::isCode)
                 .forEach(path -> roles.putIfAbsent(path, FileRole.UNUSED));
         listRoles(earlier);
         imported.put("hidden", javaRoles.cut());

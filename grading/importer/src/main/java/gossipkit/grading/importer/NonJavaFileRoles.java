@@ -67,7 +67,7 @@ final class NonJavaFileRoles {
                 || !java.exercise().libraries().jars().isEmpty();
         strings = code.stream().flatMap(ExerciseSource::strings).collect(Collectors.toSet());
         files = new TreeMap<>(java.exercise().folder().files());
-        files.keySet().removeIf(path -> path.endsWith(".java"));
+        files.keySet().removeIf(java.exercise().folder()::isCode);
         workingDirectory = findWorkingDirectory();
         for (FileRole role : List.of(FileRole.LEARNER, FileRole.GIVEN, FileRole.TESTS, FileRole.PRIVATE)) {
             java.with(role).forEach(source -> addNamedIn(source, role));

@@ -53,7 +53,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
 
     /** The starter's copy of a file of the project. */
     Optional<Path> copyOf(String path) {
-        return path.endsWith(".java")
+        return folder().isCode(path)
                 ? sourceAt(path).flatMap(folder()::inStarter).map(ExerciseSource::file)
                 : folder().starterFiles()
                         .copyOf(path)
@@ -61,7 +61,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     }
 
     boolean isSameInStarter(String path) {
-        return path.endsWith(".java")
+        return folder().isCode(path)
                 ? sourceAt(path).filter(folder()::isSameInStarter).isPresent()
                 : folder().starterFiles().hasSame(path);
     }
@@ -69,7 +69,7 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     /** The file to store at that path. For shared code, the starter's copy is used, since comments may differ. */
     Path stored(String path) {
         boolean isTested = java.exercise().isTestsOnly() && roles.get(path) == FileRole.LEARNER;
-        boolean isShared = path.endsWith(".java")
+        boolean isShared = folder().isCode(path)
                 && (isHandedOut(path) || isTested)
                 && isSameInStarter(path)
                 && !isPublishedOnRequest(path);

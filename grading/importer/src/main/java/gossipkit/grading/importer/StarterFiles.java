@@ -94,7 +94,7 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
         Set<String> strings = code.stream().flatMap(ExerciseSource::strings).collect(Collectors.toSet());
         Set<String> found = new TreeSet<>();
         List<String> data = exercise.files().keySet().stream()
-                .filter(path -> !path.endsWith(".java")
+                .filter(path -> !exercise.isCode(path)
                         && options.published().noneMatch(name -> ExerciseFolder.liesIn(path, name)))
                 .toList();
         Set<String> sharedFolders = data.stream()

@@ -40,6 +40,7 @@ public final class ProjectFolder {
     private final CardNode card;
     private final CardNode imported;
     private final SortedMap<String, FileRole> roles = new TreeMap<>();
+    private final Set<String> javaData = new TreeSet<>();
 
     /** @throws UsageError if lab.yaml names a file that is not there, or a Java file has no role */
     public ProjectFolder(Path root) {
@@ -47,7 +48,10 @@ public final class ProjectFolder {
         this.card = CardNode.read(cardFile().toString(), TextFile.read(cardFile()));
         this.imported = card.get("exercise").get("imported");
         Map<Path, FileRole> listed = listedRoles();
-        for (Path file : CourseFolder.files(project())) {
+        SortedMap<String, Path> files = new TreeMap<>();
+        CourseFolder.files(project()).forEach(file -> files.put(PathOrder.nameIn(project(), file), file));
+        DataFiles.javaAmong(files).forEach(path -> javaData.addAll(List.of(path, StarterFolder.withoutVersion(path))));
+        for (Path file : files.values()) {
             Optional<FileRole> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
                     .map(listed::get)
                     .filter(Objects::nonNull)
@@ -88,8 +92,14 @@ public final class ProjectFolder {
         return file;
     }
 
-    private static boolean isSource(String path) {
-        return path.endsWith(".java") && !path.endsWith("-info.java");
+    /** Whether the file of the project, its starter or its handout is Java code, and not one of the {@link DataFiles}. */
+    public boolean isCode(String path) {
+        return path.endsWith(".java")
+                && (roles.get(path) == FileRole.LEARNER || !javaData.contains(path) && !DataFiles.isResource(path));
+    }
+
+    private boolean isSource(String path) {
+        return isCode(path) && !path.endsWith("-info.java");
     }
 
     private Path cardFile() {
@@ -144,7 +154,8 @@ public final class ProjectFolder {
             return Optional.empty();
         }
         return CourseFolder.files(root.resolve("starter")).stream()
-                .filter(file -> file.endsWith(resolve(path).getFileName()))
+                .filter(file -> file.endsWith(resolve(path).getFileName())
+                        && isCode(PathOrder.nameIn(root.resolve("starter"), file)))
                 .filter(file -> packageOf(file).equals(packageOf(resolve(path))))
                 .findFirst();
     }
@@ -275,9 +286,8 @@ public final class ProjectFolder {
     private void addFiles(ProjectSources sources, Folder folder, Path top) {
         roles.forEach((path, role) -> {
             boolean isUsed = role != FileRole.LEARNER && role != FileRole.UNUSED;
-            if (isUsed
-                    && !path.matches("(?s).*\\.(java|class|jar)")
-                    && resolve(path).startsWith(top)) {
+            boolean isData = DataFiles.isResource(path) || !isCode(path) && !path.matches("(?s).*\\.(class|jar)");
+            if (isUsed && isData && resolve(path).startsWith(top)) {
                 String name = PathOrder.nameIn(top, resolve(path));
                 sources.addFile(folder, role == FileRole.PRIVATE, name, resolve(path));
                 if (isCutPage(path)) {

@@ -40,9 +40,9 @@ public final class ProjectContent {
         SortedMap<String, byte[]> fromStarter = starterFiles(project, starterFolder);
         Set<String> testFiles = new HashSet<>(tests.keySet());
         Set<String> learnersEdit = new HashSet<>(fromStarter.keySet());
-        learnersEdit.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
+        learnersEdit.removeIf(path -> project.hasNamedStarter() && !project.isCode(path));
         fromStarter.keySet().stream()
-                .filter(path -> isTestSource(path, fromStarter.get(path)))
+                .filter(path -> project.isCode(path) && isTestSource(path, fromStarter.get(path)))
                 .forEach(testFiles::add);
         // If the starter has a copy of a given file, learners get that copy, and do not edit it.
         for (String path : List.copyOf(given.keySet())) {
@@ -72,8 +72,10 @@ public final class ProjectContent {
         }
         byTeachersPath.putAll(given);
         byTeachersPath.putAll(fromStarter);
+        SortedMap<String, byte[]> withoutJavaData = new TreeMap<>(byTeachersPath);
+        withoutJavaData.keySet().removeIf(path -> path.endsWith(".java") && !project.isCode(path));
         layout = new ProjectLayout(
-                byTeachersPath,
+                withoutJavaData,
                 testFiles,
                 Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(FileRole.LEARNER)))
                         .filter(any -> project.hasNamedStarter()),
@@ -102,8 +104,7 @@ public final class ProjectContent {
     }
 
     private static boolean isTestSource(String path, byte[] content) {
-        return path.endsWith(".java")
-                && (path.matches("(src/)?tests?/.*") || new TypeReferences(TextFile.decode(content)).mayDeclareTests());
+        return path.matches("(src/)?tests?/.*") || new TypeReferences(TextFile.decode(content)).mayDeclareTests();
     }
 
     /** The files with that role, without the parts that are private. */
@@ -120,7 +121,7 @@ public final class ProjectContent {
     private static byte[] visibleContent(ProjectFolder project, String path) throws IOException {
         Path file = project.project().resolve(path);
         byte[] content = Files.readAllBytes(file);
-        if (!path.endsWith(".java") && !path.endsWith(".md")) {
+        if (!project.isCode(path) && !path.endsWith(".md")) {
             return project.isCutPage(path) ? PrivateTextFilter.of(path, content) : content;
         }
         String text = ProjectSources.text(file);

@@ -34,7 +34,7 @@ final class ProjectFiles {
         starter.putAll(content.starter());
         boolean fitsRoot = isOnlyLab && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
         String folder = oldPlace.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
-        addPom(new ProjectPom(lab, layout, folder));
+        addPom(new ProjectPom(lab, layout, folder), project);
         PublicProject.hiddenTasks(lab).stream()
                 .filter(task -> !lab.isTestsOnly())
                 .forEach(task -> notes.add("only hidden tests earn the points of the task " + task
@@ -52,7 +52,7 @@ final class ProjectFiles {
     }
 
     /** Keeps the project's own pom if learners get all that it needs, and otherwise adds the generated one. */
-    private void addPom(ProjectPom generated) {
+    private void addPom(ProjectPom generated, ProjectFolder project) {
         if (files.containsKey(POM)) {
             Optional<String> missing = ProjectPom.missing(TextFile.decode(files.get(POM)), files.keySet());
             if (missing.isEmpty()) {
@@ -63,7 +63,7 @@ final class ProjectFiles {
         files.put(POM, generated.text().getBytes(StandardCharsets.UTF_8));
         // The generated pom compiles UTF-8.
         files.replaceAll((path, content) ->
-                path.endsWith(".java") ? TextFile.decode(content).getBytes(StandardCharsets.UTF_8) : content);
+                project.isCode(path) ? TextFile.decode(content).getBytes(StandardCharsets.UTF_8) : content);
     }
 
     /** All files, by their paths relative to the project's folder in the handout. */
