@@ -43,9 +43,9 @@ class LabNamesTest {
                         "package gossipkit.exercise._8_queens; class Queens { int left(int size) { return 6; } }");
 
         assertThat(kit("grade", at("ada"), "--lab", "8-queens")).contains("passed: 50.0 of 100");
-        assertThat(folder.resolve("course/labs/8/mutants/8-queens-left-math-1.diff"))
+        assertThat(folder.resolve("course/labs/8/mutants/8-queens-left-operator-1.diff"))
                 .exists();
-        assertThat(folder.resolve("course/labs/8-queens/mutants/8-queens-left-math-2.diff"))
+        assertThat(folder.resolve("course/labs/8-queens/mutants/8-queens-left-operator-2.diff"))
                 .exists();
 
         kit("handout", at("handout"), "--lab", "8", "--lab", "8-queens");
