@@ -134,6 +134,16 @@ class LabImportTest {
     }
 
     @Test
+    void aStoredLabThatListsNoJavaDataCompilesAllItsJavaFiles() throws IOException {
+        new SampleExercise(folder)
+                .with("lab/project/resources/Tool.java", "class Tool {}")
+                .with("lab/lab.yaml", "exercise: {imported: {files: {given: [resources]}}}");
+
+        assertThat(new ProjectFolder(folder.resolve("lab")).isCode("resources/Tool.java"))
+                .isTrue();
+    }
+
+    @Test
     void anExpressionOnSeveralLinesKeepsItsMutants() throws IOException {
         assertThat(pile("int f(int a) {\nreturn Math.abs(\na * 3\n+ 1); }", "assert new Pile().f(2) == 7;")
                         .importWith(SampleExercise.DEFAULTS))

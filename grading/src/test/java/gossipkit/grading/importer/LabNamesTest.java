@@ -53,6 +53,17 @@ class LabNamesTest {
                 .contains("8-queens");
     }
 
+    @Test
+    void aProjectCalledExerciseIsGradedInPlaceOfTheStarter() throws Exception {
+        new SampleExercise(folder)
+                .with("course/course.yaml", "")
+                .with("exercise/Queens.java", CODE.formatted("left"))
+                .with("exercise/QueensTest.java", TEST.formatted("left"));
+        kit("lab", "import", "hw1", "exercise");
+
+        assertThat(kit("grade", "exercise", "--lab", "hw1")).contains("grading the folder", "passed: 100.0 of 100");
+    }
+
     private String at(String path) {
         return folder.resolve(path).toString();
     }
@@ -61,6 +72,7 @@ class LabNamesTest {
         List<String> line = new ArrayList<>(List.of(arguments));
         line.addAll(List.of("--course", at("course")));
         Process kit = new ProcessBuilder(KitProcess.command(List.of(), line))
+                .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
         String printed = new String(kit.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

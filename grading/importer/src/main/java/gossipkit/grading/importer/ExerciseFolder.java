@@ -296,6 +296,17 @@ final class ExerciseFolder {
         return javaFiles.stream().anyMatch(one -> one.path().equals(path));
     }
 
+    /** The Java files of the project and of the starter that are data. */
+    List<String> javaData() {
+        return Stream.concat(
+                        files.keySet().stream().filter(path -> !isCode(path)),
+                        starterFiles().files().keySet().stream().filter(DataFiles::isResource))
+                .filter(path -> path.endsWith(".java"))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** The reference and the tests, in the order of their paths. */
     List<ExerciseSource> sources() {
         return sources;

@@ -63,6 +63,12 @@ final class LabYaml {
                 .filter(javaRoles.exercise().folder()::isCode)
                 .forEach(path -> roles.putIfAbsent(path, FileRole.UNUSED));
         listRoles(earlier);
+        List<String> javaData = javaRoles.exercise().folder().javaData();
+        if (javaData.isEmpty()) {
+            imported.remove("javaData");
+        } else {
+            imported.put("javaData", javaData);
+        }
         imported.put("hidden", javaRoles.cut());
         extendList("resources", nonJavaRoles.resources(), this::exists);
         if (!nonJavaRoles.workingDirectory().equals(".")) {

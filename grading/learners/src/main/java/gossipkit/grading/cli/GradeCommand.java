@@ -170,11 +170,11 @@ final class GradeCommand extends Subcommand {
     }
 
     private Subject subject(LabChoice labs) {
-        Optional<Subject> named = argument.map(equipment.subjects()::parse);
         if (labOption.isGiven()) {
-            return labs.forLab(labOption.one(), named);
+            return labs.forLab(labOption.one(), argument);
         }
-        return named.orElseGet(() -> itemId == null ? labs.defaultSubject() : labs.forItem(itemId));
+        return argument.map(equipment.subjects()::parse)
+                .orElseGet(() -> itemId == null ? labs.defaultSubject() : labs.forItem(itemId));
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {

@@ -12,6 +12,8 @@ import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -53,13 +55,28 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     /** @throws UsageError if the named subject has no code of that lab, but of another */
-    Subject forLab(Lab lab, Optional<Subject> named) {
-        Subject subject = named.map(one -> inLab(one, lab)).orElseGet(() -> learnersCode(lab));
+    Subject forLab(Lab lab, Optional<String> argument) {
+        Subject subject = argument.map(name -> inLab(parse(name, lab), lab)).orElseGet(() -> learnersCode(lab));
         if (!subject.lab().equals(lab)) {
             throw new UsageError("\"" + subject.argument() + "\" has code of the lab " + subject.lab()
                     + ", but none of the lab " + lab + ": leave out --lab, or name other code");
         }
         return subject;
+    }
+
+    /** Teachers often call the project that they import "exercise", which is also the kit's word for the starter. */
+    private Subject parse(String argument, Lab lab) {
+        Path folder = Path.of("exercise").toAbsolutePath();
+        if (argument.equals("exercise")
+                && !lab.equals(Labs.flagship())
+                && Files.isDirectory(folder)
+                && !folder.startsWith(equipment.kit().root())
+                && !equipment.kit().exercise(lab).startsWith(folder)) {
+            err.println("kit: grading the folder " + folder + ". For the starter, run " + KitCommand.of("grade", lab));
+            err.flush();
+            return equipment.subjects().parse("./exercise");
+        }
+        return equipment.subjects().parse(argument);
     }
 
     /** A path may hold several labs. Returns its code for the lab that was last graded at that path. */

@@ -5,11 +5,10 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Help.Ansi;
 
-/** One line that counts what is done, for people who wait: on a terminal, and only when it takes a while. */
+/** One line that counts what is done, for people who wait: on a terminal only, and only when it takes a while. */
 public final class ProgressLine implements Progress, AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration LOG_INTERVAL = Duration.ofSeconds(15);
     private static final String ERASE_LINE = "\r\u001b[K";
 
     private final PrintWriter err;
@@ -17,7 +16,6 @@ public final class ProgressLine implements Progress, AutoCloseable {
     private final boolean onTerminal = Ansi.AUTO.enabled();
     private final long start = System.nanoTime();
     private boolean shown;
-    private Duration lastLogged = Duration.ZERO;
 
     /**
      * @param err where the line goes
@@ -38,16 +36,6 @@ public final class ProgressLine implements Progress, AutoCloseable {
         if (onTerminal && elapsed().compareTo(PATIENCE) > 0) {
             shown = true;
             err.print(ERASE_LINE + what + ": " + standing);
-            err.flush();
-        }
-    }
-
-    /** As {@link #show}, but without a terminal it prints a plain line now and then. */
-    public void showOrLog(String standing) {
-        show(standing);
-        if (!onTerminal && elapsed().minus(lastLogged).compareTo(LOG_INTERVAL) > 0) {
-            lastLogged = elapsed();
-            err.println(what + ": " + standing);
             err.flush();
         }
     }

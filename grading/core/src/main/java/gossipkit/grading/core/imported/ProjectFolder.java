@@ -48,10 +48,8 @@ public final class ProjectFolder {
         this.card = CardNode.read(cardFile().toString(), TextFile.read(cardFile()));
         this.imported = card.get("exercise").get("imported");
         Map<Path, FileRole> listed = listedRoles();
-        SortedMap<String, Path> files = new TreeMap<>();
-        CourseFolder.files(project()).forEach(file -> files.put(PathOrder.nameIn(project(), file), file));
-        DataFiles.javaAmong(files).forEach(path -> javaData.addAll(List.of(path, StarterFolder.withoutVersion(path))));
-        for (Path file : files.values()) {
+        imported.texts("javaData").forEach(path -> javaData.addAll(List.of(path, StarterFolder.withoutVersion(path))));
+        for (Path file : CourseFolder.files(project())) {
             Optional<FileRole> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
                     .map(listed::get)
                     .filter(Objects::nonNull)
@@ -92,10 +90,9 @@ public final class ProjectFolder {
         return file;
     }
 
-    /** Whether the file of the project, its starter or its handout is Java code, and not one of the {@link DataFiles}. */
+    /** Whether the file of the project, its starter or its handout is Java code, and not listed as data. */
     public boolean isCode(String path) {
-        return path.endsWith(".java")
-                && (roles.get(path) == FileRole.LEARNER || !javaData.contains(path) && !DataFiles.isResource(path));
+        return path.endsWith(".java") && !javaData.contains(path);
     }
 
     private boolean isSource(String path) {
@@ -286,7 +283,7 @@ public final class ProjectFolder {
     private void addFiles(ProjectSources sources, Folder folder, Path top) {
         roles.forEach((path, role) -> {
             boolean isUsed = role != FileRole.LEARNER && role != FileRole.UNUSED;
-            boolean isData = DataFiles.isResource(path) || !isCode(path) && !path.matches("(?s).*\\.(class|jar)");
+            boolean isData = !isCode(path) && (DataFiles.isResource(path) || !path.matches("(?s).*\\.(class|jar)"));
             if (isUsed && isData && resolve(path).startsWith(top)) {
                 String name = PathOrder.nameIn(top, resolve(path));
                 sources.addFile(folder, role == FileRole.PRIVATE, name, resolve(path));

@@ -138,7 +138,7 @@ final class LabCommand extends Subcommand {
                 testsOnly);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {
-            LabImport lab = new LabImport(course, name, progress::showOrLog);
+            LabImport lab = new LabImport(course, name, progress::show);
             summary = update
                     ? lab.update(folder, options)
                     : lab.from(

@@ -30,7 +30,7 @@ jobs:
           labs=$(bash grading/kit labs --begun) || labs="@labs@"
           # The lab that kit package got with --lab. If it is empty, all labs count.
           only="@only@"
-          [ -z "$only" ] || labs=$(echo "$labs" | grep -ow "$only" || true)
+          [ -z "$only" ] || labs=$(printf '%s\n' $labs | grep -Fx "$only" || true)
           [ -n "$labs" ] || echo "Nothing to grade: you have not begun ${only:-any lab}." | tee -a "$GITHUB_STEP_SUMMARY"
           status=0
           failed=
