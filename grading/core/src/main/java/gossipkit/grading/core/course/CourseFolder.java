@@ -67,6 +67,11 @@ public record CourseFolder(Path root) {
         return root.resolve("labs");
     }
 
+    /** Whether the lab's sources lie in Java packages that have its name. An imported project keeps its own. */
+    boolean namesPackages(String lab) {
+        return !isProject(lab);
+    }
+
     /** Whether the lab's folder has a {@code lab.yaml} and an imported project, instead of four Maven modules. */
     public boolean isProject(String lab) {
         return Stream.of("lab.yaml", "project")

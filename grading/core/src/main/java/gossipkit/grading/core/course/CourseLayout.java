@@ -112,7 +112,7 @@ public final class CourseLayout {
 
     private void checkOwnLab(Path folder) {
         String lab = nameOf(folder);
-        if (!course.isProject(lab) && (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab))) {
+        if (course.namesPackages(lab) && (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab))) {
             throw new UsageError(folder + ": unless a lab is imported, its name has only the letters a to z,"
                     + " and is no keyword of Java");
         } else if (!lab.matches(LabName.REGEX)) {
