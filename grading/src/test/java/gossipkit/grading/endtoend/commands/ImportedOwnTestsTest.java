@@ -186,7 +186,7 @@ class ImportedOwnTestsTest {
                 .filter(line -> line.contains("Stamp.untested"))
                 .findFirst()
                 .orElseThrow()
-                .split("`")[1];
+                .split("PIT: `|`$")[1];
 
         write("course/labs/post/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
         kit(0, "report --lab post --out report");

@@ -87,14 +87,14 @@ class SuggestTest {
     }
 
     @Test
-    void whatWasFoundComesFirstAndALabWithoutClassicMutantsListsNone() {
+    void whatWasFoundComesFirstOnThePageAndALabWithoutClassicMutantsListsNone() {
         assertThat(folder.resolve("report/report.html"))
                 .content()
                 .containsSubsequence("id=\"suggested\"", "id=\"scores\"", ">run now<", "id=\"tasks\"")
                 .doesNotContain("Classic mutants");
         assertThat(folder.resolve("report/report.md"))
                 .content()
-                .containsSubsequence("## Suggested tests", "PIT in total");
+                .containsSubsequence("PIT in total", "## Suggested tests");
     }
 
     @Test

@@ -19,6 +19,12 @@ final class CourseMarkdown {
                 |---|---|---|---|---|---|---|---|---|
                 """);
         reports.forEach(report -> text.append(row(report)));
+        List<String> changes = reports.stream()
+                .flatMap(report -> report.changes().orElse(List.of()).stream().map(one -> report.lab() + ": " + one))
+                .toList();
+        if (!changes.isEmpty()) {
+            text.append("\nSince the last report:\n\n").append(InstructorMarkdown.list(changes, MarkdownText::escape));
+        }
         text.append("\nEach lab's section says which results were run now, and how to run the others again.\n\n");
         text.append(InstructorMarkdown.of(main));
         for (InstructorReport report : reports) {

@@ -5,6 +5,7 @@ import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.Chunk;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,16 @@ public record Difference(String file, int firstLine, int lastLine, String replac
                                 unified(name, lines(reference.get(name)), lines(mutant.getOrDefault(name, "")))
                                         .stream())
                         .toList());
+    }
+
+    /** The reference's line, if all that the mutant does is to put {@link #replacement} in its place. */
+    Optional<String> onlyReplacedLine() {
+        List<String> changed = diff.stream()
+                .filter(line -> !line.matches("(?s)( |@@|--- |\\+\\+\\+ ).*"))
+                .toList();
+        return firstLine == lastLine && changed.size() == 2 && changed.get(1).equals("+" + replacement)
+                ? Optional.of(changed.get(0).substring(1))
+                : Optional.empty();
     }
 
     private static List<String> unified(String file, List<String> before, List<String> after) {

@@ -7,13 +7,14 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.PitOutcome;
+import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.SuggestedTests;
-import gossipkit.grading.mutation.Survivor;
 import gossipkit.grading.mutation.UnmutatedMethod;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** {@code report.md}: what counts of the report, for the summary of a job. */
@@ -32,9 +33,6 @@ public final class InstructorMarkdown {
             return title + headline(List.of(report));
         }
         return title
-                + report.suggested()
-                        .map(tests -> suggested(tests) + "## Scores\n\n")
-                        .orElse("")
                 + headline(List.of(report))
                 + MarkdownText.course(Labs.settings().terms())
                 + "Gossip Kit " + reference.header().kit() + ", " + report.seedText() + ", fingerprint "
@@ -44,18 +42,19 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
+                + changes(report)
+                + survivors(report)
                 + unmutated(report)
+                + report.suggested().map(InstructorMarkdown::suggested).orElse("")
                 + origins(report)
                 + classics(report)
-                + survivors(report)
-                + changes(report)
-                + (report.lab().rules().isEmpty() ? "" : rules(report))
-                + checks(report)
-                + "\n<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix())
+                + "<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix())
                 + report.provenance()
                         .diagnosticsNote(report.lab())
                         .map(note -> note + "\n\n")
-                        .orElse("") + "</details>\n";
+                        .orElse("") + "</details>\n\n"
+                + checks(report)
+                + (report.lab().rules().isEmpty() ? "" : "\n" + rules(report));
     }
 
     static String headline(List<InstructorReport> reports) {
@@ -82,16 +81,14 @@ public final class InstructorMarkdown {
         List<String> methods = report.pit().unmutated().stream()
                 .map(method -> MarkdownText.escape(method.toString()))
                 .toList();
-        return methods.isEmpty()
-                ? ""
-                : UnmutatedMethod.HEADING + "\n\n" + list(methods) + "\nWhere the results come from:\n\n";
+        return methods.isEmpty() ? "" : UnmutatedMethod.HEADING + "\n\n" + list(methods) + "\n";
     }
 
     private static String origins(InstructorReport report) {
         List<String> lines = new ArrayList<>();
         report.origins().forEach((label, origin) -> lines.add(label + ": " + origin));
         Reruns.inFiles(report).forEach(rerun -> lines.add(rerun.purpose() + ": `" + rerun.command() + "`"));
-        return list(lines) + "\n";
+        return "## Where the results come from\n\n" + list(lines) + "\n";
     }
 
     private static String classics(InstructorReport report) {
@@ -127,22 +124,21 @@ public final class InstructorMarkdown {
     }
 
     private static String survivors(InstructorReport report) {
-        List<String> open = report.matrix().survivors().stream()
-                .map(result -> "`mutant:" + result.mutant().id() + "`: "
-                        + result.mutant().title() + " (" + result.status() + ")")
-                .collect(Collectors.toList());
-        for (PitOutcome outcome : report.pit().all()) {
-            String where = outcome.equals(report.pit().reference()) ? "PIT" : "PIT, " + outcome.name();
-            outcome.survivors().stream()
-                    .map(Survivor::mutation)
-                    .filter(mutation -> !mutation.leavesDenominator())
-                    .forEach(mutation -> open.add(where + (mutation.isOpen() ? "" : ", not tested") + ": `"
-                            + mutation.entry().replace("`", "'") + "`"));
+        SurvivorText text = new SurvivorText(MarkdownText::escape);
+        // Finding a changed line means parsing its file, so only the listed survivors get a text.
+        List<Supplier<String>> open = new ArrayList<>();
+        for (MutantResult result : report.matrix().survivors()) {
+            open.add(() ->
+                    text.of(result, report.differences().get(result.mutant().id())));
         }
+        report.pit().all().stream()
+                .flatMap(outcome -> outcome.survivors().stream())
+                .filter(survivor -> !survivor.mutation().leavesDenominator())
+                .forEach(survivor -> open.add(() -> text.of(survivor)));
         String none = report.pit().isComplete()
                 ? "None that is not excluded.\n"
                 : "None is known, but PIT's results are " + (report.pit().isStale() ? "stale" : "missing") + ".\n";
-        return "## Survivors\n\n" + (open.isEmpty() ? none : list(open)) + "\n";
+        return "## Survivors\n\n" + (open.isEmpty() ? none : list(open, Supplier::get)) + "\n";
     }
 
     private static String firstFailures(KillMatrix matrix) {
@@ -157,16 +153,21 @@ public final class InstructorMarkdown {
     private static String changes(InstructorReport report) {
         return "## Since the last report\n\n"
                 + report.changes()
-                        .map(changes -> changes.isEmpty() ? "Nothing has changed.\n" : list(changes))
+                        .map(changes ->
+                                changes.isEmpty() ? "Nothing has changed.\n" : list(changes, MarkdownText::escape))
                         .orElse("This is the first one here.\n")
                 + "\n";
     }
 
     static String list(List<String> entries) {
+        return list(entries, Function.identity());
+    }
+
+    static <T> String list(List<T> entries, Function<T, String> text) {
         int more = entries.size() - LIST_LINES_MAX;
         return entries.stream()
                         .limit(LIST_LINES_MAX)
-                        .map(entry -> "- " + entry + "\n")
+                        .map(entry -> "- " + text.apply(entry) + "\n")
                         .collect(Collectors.joining())
                 + (more > 0 ? "- and " + more + " more, in the lab's `report.html`\n" : "");
     }

@@ -72,6 +72,41 @@ class InstructorReportTest {
     }
 
     @Test
+    void theSummaryBeginsWithScoresAndChangesAndEndsWithTheRules() {
+        String text = InstructorMarkdown.of(report);
+
+        assertThat(text).containsSubsequence("| written mutants |", "## Since the last report", "## Survivors");
+        assertThat(text.substring(text.lastIndexOf("\n## "))).startsWith("\n## Rules");
+    }
+
+    @Test
+    void theSummaryGivesEachSurvivorItsFileLineAndChangeAsText() {
+        assertThat(InstructorMarkdown.of(report))
+                .contains(
+                        "- Pinger.java:3, `return 1;` becomes `return 2;`, `mutant:two`: \\<b\\>counts",
+                        "- Pinger.java:3, replaced 1 with 0. PIT: ");
+    }
+
+    @Test
+    void aBacktickInAChangedLineDoesNotEndItsCode() {
+        Difference difference = SmallReport.difference("return 1;", "return '`';");
+
+        assertThat(new SurvivorText(text -> text).of(report.matrix().survivors().get(0), difference))
+                .contains("`return 1;` becomes `` return '`'; ``");
+    }
+
+    @Test
+    void onlyAChangeOfOneLineIsQuoted() {
+        assertThat(SmallReport.difference("return 1;", "return 2;").onlyReplacedLine())
+                .contains("        return 1;");
+        assertThat(List.of(
+                        SmallReport.difference("        return 1;\n", ""),
+                        SmallReport.difference("    int one", "    int a;\n    int b;\n    int one"),
+                        SmallReport.difference("return 1;", "int a = 2;\nreturn a;")))
+                .allMatch(difference -> difference.onlyReplacedLine().isEmpty());
+    }
+
+    @Test
     void pageAndMarkdownSayWhatWasNotRunAndHowToRunIt() {
         assertThat(List.of(page(report), InstructorMarkdown.of(report)))
                 .allSatisfy(text -> assertThat(text)
@@ -166,7 +201,7 @@ class InstructorReportTest {
                         "variant bits: 1 open",
                         "variant bits: 1 with an exclusion");
         assertThat(InstructorMarkdown.of(both))
-                .contains("| PIT on the variants | 2 / 6 = 33.3 %", "- PIT, variant bits: `Pinger.one | ReturnMutator");
+                .contains("| PIT on the variants | 2 / 6 = 33.3 %", "PIT, variant bits: `Pinger.one | ReturnMutator");
     }
 
     @Test
@@ -223,7 +258,7 @@ class InstructorReportTest {
         PitFindings pit = new PitFindings(SmallReport.ofReference(many), List.of());
 
         assertThat(InstructorMarkdown.of(SmallReport.with(report, pit)))
-                .hasSizeLessThan(5_000)
+                .hasSizeLessThan(7_000)
                 .contains("and 49971 more");
     }
 
