@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -166,6 +167,7 @@ public final class Kit implements Runnable {
         commands.forEach(kit::addSubcommand);
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
         return kit.registerConverter(Path.class, Kit::path)
+                .registerConverter(BigDecimal.class, Kit::decimal)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Kit::misused)
                 .setExecutionExceptionHandler((e, command, parsed) -> ErrorLine.print(e, command.getErr()));
@@ -176,6 +178,14 @@ public final class Kit implements Runnable {
             return Path.of(argument);
         } catch (InvalidPathException e) {
             throw new TypeConversionException(FileErrors.unopenable(e));
+        }
+    }
+
+    private static BigDecimal decimal(String argument) {
+        try {
+            return new BigDecimal(argument);
+        } catch (NumberFormatException e) {
+            throw new TypeConversionException("'" + argument + "' is not a number such as 5 or 2.5");
         }
     }
 
