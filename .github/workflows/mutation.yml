@@ -33,7 +33,9 @@ jobs:
       - run: bash grading/kit report --with-pit --out target/mutation-report --min-score 99.1
       - run: bash grading/kit report --lab rumour --out target/minimum --min-score 99.4
       - run: bash grading/kit report --lab broadcast,quorum,repair,seal,sets,sketch,versions --out target/minimum --min-score 100
-      - run: cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
+      - run: |
+          cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
+          cat target/mutation-report/annotations.txt
         if: ${{ !cancelled() }}
       # A second opinion on the references, from PIT's own runner. Of the tests, only the check of survivors runs.
       - run: |

@@ -3,6 +3,7 @@ package gossipkit.grading.mutation;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subject;
@@ -88,6 +89,16 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     /** The path of the exclusions file for messages, relative to the kit or, for a course's lab, to the course. */
     public String exclusionsFile() {
         return displayPath(folder() + "/" + EXCLUSIONS);
+    }
+
+    /** The file that its author edits, for a name among the sources. An imported reference is mutated as a copy. */
+    public Path file(String name, KitFolder kit) {
+        if (!isReference) {
+            return root.resolve(folder()).resolve(name);
+        }
+        return lab().isProject()
+                ? new ProjectFolder(root).sources().origin(name)
+                : kit.solution(lab()).resolve(name);
     }
 
     /** The command-line argument that names this target, relative to the kit's or the course's folder. */

@@ -162,7 +162,7 @@ public final class ProjectSources implements BundledLab {
     }
 
     /** Maps the name of a source in javac's messages to the teacher's file. */
-    Path origin(String name) {
+    public Path origin(String name) {
         return fileBySourceName.getOrDefault(name, Path.of(name));
     }
 }

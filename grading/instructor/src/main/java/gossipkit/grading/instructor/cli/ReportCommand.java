@@ -20,8 +20,10 @@ import gossipkit.grading.mutation.VerdictText;
 import gossipkit.grading.mutation.report.InstructorFolder;
 import gossipkit.grading.mutation.report.InstructorReport;
 import gossipkit.grading.mutation.report.LabAnalysis;
+import gossipkit.grading.mutation.report.MaximumDrop;
 import gossipkit.grading.mutation.report.MinimumScore;
 import gossipkit.grading.mutation.report.Reruns;
+import gossipkit.grading.mutation.report.SourceRepository;
 import gossipkit.grading.mutation.report.WrittenScore;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -42,8 +44,8 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:written",
-            "1:written, but a lab does not reach --min-score, its reference fails a check, a mutant does not compile,"
-                    + " or an exclusion is wrong",
+            "1:written, but a lab does not reach --min-score or exceeds --max-drop, its reference fails a check,"
+                    + " a mutant does not compile, or an exclusion is wrong",
             "2:wrong usage",
             "4:the grader itself failed"
         })
@@ -85,6 +87,13 @@ final class ReportCommand extends Subcommand {
                     + " reference, or if results are stale. Excluded mutants do not count.")
     private BigDecimal minScore;
 
+    @Option(
+            names = "--max-drop",
+            paramLabel = "P",
+            description = "End with exit code 1 if a score is more than P percentage points below its last value in"
+                    + " --out, or is now stale or missing. Such a run does not enter the history.")
+    private BigDecimal maxDrop;
+
     @Mixin
     private SuggestOptions suggest;
 
@@ -99,6 +108,7 @@ final class ReportCommand extends Subcommand {
         Optional<MinimumScore> minimum = Optional.ofNullable(minScore)
                 .map(percent -> new MinimumScore(
                         percent, lab -> LabStandard.of(lab).unlessOptional(lab).isPresent()));
+        Optional<MaximumDrop> drop = Optional.ofNullable(maxDrop).map(MaximumDrop::new);
         List<Lab> labs = labs();
         suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();
@@ -110,6 +120,7 @@ final class ReportCommand extends Subcommand {
             cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress, terminal::notice);
         }
 
+        folder.begin(labs);
         List<CheckCatalogue> mutated =
                 labs.stream().filter(this::isMutated).map(equipment.checks()).toList();
         ReportStages stages = new ReportStages(terminal, folder, page(labs.size()), pit, mutated);
@@ -120,17 +131,25 @@ final class ReportCommand extends Subcommand {
             show(report, folder);
             reports.add(suggest.isGiven() && report.matrix().hasScore() ? withSuggestions(report, cohort) : report);
         }
-        folder.write(reports);
+        drop.ifPresent(limit -> reports.forEach(report -> limit.compare(report, folder)));
+        boolean dropped = drop.filter(MaximumDrop::isExceeded).isPresent();
+        folder.writeAnnotations(reports, SourceRepository.find(kit));
+        if (dropped) {
+            folder.writeWithoutHistory(reports);
+        } else {
+            folder.write(reports);
+        }
         List<String> shortfalls = minimum.stream()
                 .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
                 .toList();
         showEnd(reports, shortfalls);
+        drop.ifPresent(limit -> limit.lines().forEach(terminal::println));
         boolean refuted = reports.stream()
                 .flatMap(report -> report.pit().problems().stream())
                 .anyMatch(ExclusionProblem::isError);
         boolean faulty =
                 reports.stream().anyMatch(report -> !report.matrix().errors().isEmpty());
-        return shortfalls.isEmpty() && !refuted && !faulty ? ExitStatus.OK : ExitStatus.BELOW;
+        return shortfalls.isEmpty() && !dropped && !refuted && !faulty ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private List<Lab> labs() {

@@ -174,6 +174,11 @@ class CourseReportTest {
     @Test
     void wrongOptionsAreRefusedAtOnce() {
         assertThat(report("--min-score", "101").ending(2)).contains("from 0 to 100");
+        for (String points : List.of("-1", "100.1", "5%", "NaN")) {
+            assertThat(report("--max-drop", points).ending(2))
+                    .contains("--max-drop", points)
+                    .doesNotContain("Exception");
+        }
         assertThat(report("--lab", "swam").ending(2)).contains("no lab \"swam\"");
         assertThat(report("--pit", out.resolve("none.xml")).ending(2)).contains("cannot read", "none.xml");
         assertThat(out).isEmptyDirectory();

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The reports so far in a folder, the oldest first, in short.
@@ -59,11 +61,18 @@ record History(int schema, List<Snapshot> reports) {
     History about(Lab lab) {
         return new History(
                 schema,
-                reports.stream().filter(report -> report.lab().equals(lab)).toList());
+                reports.stream()
+                        .filter(report -> report.lab().equals(Optional.of(lab)))
+                        .toList());
     }
 
     Optional<Snapshot> last() {
         return reports.isEmpty() ? Optional.empty() : Optional.of(reports.get(reports.size() - 1));
+    }
+
+    /** That part of the last report that has it. A report without PIT in between thus hides no change. */
+    <T> Optional<T> latest(Function<Snapshot, T> part) {
+        return reports.stream().map(part).filter(Objects::nonNull).reduce((earlier, later) -> later);
     }
 
     /** With one more, unless it says the same as the last; the oldest go. */

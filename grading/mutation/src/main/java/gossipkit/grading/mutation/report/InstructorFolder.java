@@ -33,12 +33,30 @@ public final class InstructorFolder {
     public InstructorFolder(Path out) {
         this.out = out;
         top = new OutputFolder(out);
-        // A folder may have only this history, with reports of several labs in it.
+        Labs.allWhole().forEach(lab -> histories.put(lab, History.in(out.resolve(lab.id()))));
+        // Unless it is a copy, the history at the top may have reports of several labs. It does not name them, and
+        // two labs can have the same checks, so only then is the lab guessed.
         History atTop = History.in(out);
-        for (Lab lab : Labs.allWhole()) {
-            History found = atTop.about(lab);
-            histories.put(lab, found.last().isPresent() ? found : History.in(out.resolve(lab.id())));
+        if (!histories.containsValue(atTop)) {
+            histories.replaceAll((lab, own) -> atTop.about(lab).last().isPresent() ? atTop.about(lab) : own);
         }
+    }
+
+    /** The earlier reports of that lab. */
+    History history(Lab lab) {
+        return histories.get(lab);
+    }
+
+    /** Withdraws the last report's badges and annotations, which would be stale if this command were interrupted. */
+    public void begin(List<Lab> labs) {
+        labs.forEach(lab -> folderOf(lab).write(Badge.FILE, Badge.incomplete()));
+        top.write(Badge.FILE, Badge.incomplete());
+        top.delete(SurvivorAnnotations.FILE);
+    }
+
+    /** Writes the annotations of all those labs. Call it before {@link #write}, after which no survivor is new. */
+    public void writeAnnotations(List<InstructorReport> reports, SourceRepository repository) {
+        top.write(SurvivorAnnotations.FILE, SurvivorAnnotations.of(reports, this::history, repository));
     }
 
     /**
@@ -48,7 +66,7 @@ public final class InstructorFolder {
      * @return the reports with what has changed since the last
      */
     public List<InstructorReport> write(List<InstructorReport> reports) {
-        List<InstructorReport> compared = compared(reports);
+        List<InstructorReport> compared = writeWithoutHistory(reports);
         for (InstructorReport report : reports) {
             if (report.matrix().hasScore()) {
                 histories.compute(report.lab(), (lab, history) -> history.with(Snapshot.of(report)));
@@ -57,8 +75,16 @@ public final class InstructorFolder {
         // Of all labs, because the history at the top is about to be replaced.
         histories.forEach((lab, history) ->
                 history.last().ifPresent(last -> folderOf(lab).write(History.FILE, history.text())));
-        writePages(compared);
         top.write(History.FILE, histories.get(atTop(compared).lab()).text());
+        return compared;
+    }
+
+    /** As {@link #write}, but the next reports are compared with the same ones as these. */
+    public List<InstructorReport> writeWithoutHistory(List<InstructorReport> reports) {
+        List<InstructorReport> compared = compared(reports);
+        writePages(compared);
+        reports.forEach(report -> folderOf(report.lab()).write(Badge.FILE, Badge.of(report)));
+        top.write(Badge.FILE, Badge.of(atTop(reports)));
         return compared;
     }
 

@@ -20,8 +20,8 @@ import java.util.Optional;
  */
 public final class SchemaJson {
 
-    private static final int HIGH = 100;
-    private static final int LOW = 80;
+    static final int HIGH = 100;
+    static final int LOW = 80;
 
     private final InstructorReport report;
 

@@ -6,9 +6,12 @@ import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.PitMutation;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitResults;
+import gossipkit.grading.mutation.PitTarget;
 import gossipkit.grading.mutation.Score;
+import gossipkit.grading.mutation.Survivor;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,6 +27,7 @@ import java.util.TreeMap;
  * @param survivors the mutations that survived PIT, as their list names them
  * @param variants PIT's score on the variants without excluded mutants, or null
  * @param written the score of the written mutants; null before 1.6.0
+ * @param variantSurvivors the mutations that survived PIT in a variant, each with that variant's name; null before 1.9.0
  */
 record Snapshot(
         String kit,
@@ -34,7 +38,8 @@ record Snapshot(
         Score pit,
         List<String> survivors,
         Score variants,
-        Score written) {
+        Score written,
+        List<String> variantSurvivors) {
 
     /**
      * What became of a mutant.
@@ -60,7 +65,18 @@ record Snapshot(
                         .map(PitMutation::key)
                         .toList(),
                 score(report.pit().ofVariants()),
-                report.score());
+                report.score(),
+                report.pit().variants().stream()
+                        .flatMap(variant -> variant.survivors().stream())
+                        .map(Snapshot::nameOf)
+                        .toList());
+    }
+
+    /** How {@link #survivors} or {@link #variantSurvivors} lists that one. Several can have the same name. */
+    static String nameOf(Survivor survivor) {
+        PitTarget target = survivor.target();
+        return (target.isReference() ? "" : target.sources().name() + ": ")
+                + survivor.mutation().key();
     }
 
     /** The share of all its mutants that is killed, whether written or generated. */
@@ -75,11 +91,9 @@ record Snapshot(
         return outcome.results().map(PitResults::scoreWithoutExcluded).orElse(null);
     }
 
-    /** Whose report it was: the lab that has the items of the most of its checks. */
-    Lab lab() {
-        return Labs.allWhole().stream()
-                .max(Comparator.comparingLong(this::checksOf))
-                .orElseThrow();
+    /** Whose report it seems to be: the lab that has the items of the most of its checks, if any has one. */
+    Optional<Lab> lab() {
+        return Labs.allWhole().stream().filter(lab -> checksOf(lab) > 0).max(Comparator.comparingLong(this::checksOf));
     }
 
     private long checksOf(Lab lab) {

@@ -55,7 +55,7 @@ public record WrittenScore(KillMatrix matrix) {
      * The score of the written mutants in an earlier report. An old report has only a total, which is used if the lab
      * has no generated mutants. Otherwise the result is null.
      */
-    private Score scoreIn(Snapshot report) {
+    Score scoreIn(Snapshot report) {
         boolean allAreWritten =
                 matrix.mutants().stream().map(MutantResult::mutant).noneMatch(KnownMutant::isGenerated);
         return report.written() == null && allAreWritten ? report.scoreOfAll() : report.written();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.SmallReport;
 import gossipkit.grading.report.Schemas;
@@ -66,6 +67,24 @@ class HistoryTest {
                 .noneMatch(change -> change.contains("forged"));
         assertThat(History.in(folder).reports()).hasSize(2);
         assertThat(History.in(folder.resolve("seal")).reports()).hasSize(1);
+    }
+
+    @Test
+    void theCopyAtTheTopIsNotGivenToAnotherLabWithTheSameChecks() throws IOException {
+        write(Status.KILLED);
+        Files.move(folder.resolve("swim"), folder.resolve("seal"));
+
+        assertThat(write(Status.KILLED).changes()).isEmpty();
+    }
+
+    @Test
+    void theHistoryOfALabThatIsGoneIsGivenToNoOther() throws IOException {
+        Files.writeString(folder.resolve("history.json"), """
+                {"schema":1,"reports":[{"kit":"1.8.0","checks":["gone.for-good"],"mutants":{},"survivors":[]}]}""");
+
+        InstructorFolder reports = new InstructorFolder(folder);
+
+        assertThat(Labs.allWhole()).allMatch(lab -> reports.history(lab).last().isEmpty());
     }
 
     @Test

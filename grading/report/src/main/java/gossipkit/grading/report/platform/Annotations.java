@@ -58,18 +58,24 @@ public final class Annotations {
         return line(check.id(), thrown.or(() -> guess), reason + (guess.isPresent() ? "\nThis line is a guess." : ""));
     }
 
-    /** One command for GitHub Actions, with its line end. */
     private String line(String title, Optional<Place> place, String message) {
-        return (report.passed() ? "::warning " : "::error ")
-                + place.map(this::location).orElse("") + "title=" + escapeProperty(report.lab() + ": " + title) + "::"
-                + escape(message) + "\n";
+        String level = report.passed() ? "warning" : "error";
+        return command(level, place.flatMap(this::inRepository), report.lab() + ": " + title, message);
     }
 
-    private String location(Place place) {
+    private Optional<Place> inRepository(Place place) {
         List<String> files = sources.stream()
                 .filter(path -> ("/" + path).endsWith("/" + place.file()))
                 .toList();
-        return files.size() == 1 ? "file=" + escapeProperty(files.get(0)) + ",line=" + place.line() + "," : "";
+        return files.size() == 1 ? Optional.of(new Place(files.get(0), place.line())) : Optional.empty();
+    }
+
+    /** One command for GitHub Actions, with its line end. The place's file is a path from the repository's root. */
+    public static String command(String level, Optional<Place> place, String title, String message) {
+        return "::" + level + " "
+                + place.map(at -> "file=" + escapeProperty(at.file()) + ",line=" + at.line() + ",")
+                        .orElse("")
+                + "title=" + escapeProperty(title) + "::" + escape(message) + "\n";
     }
 
     private static String escape(String text) {
