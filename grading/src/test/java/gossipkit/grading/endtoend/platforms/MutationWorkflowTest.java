@@ -1,0 +1,135 @@
+package gossipkit.grading.endtoend.platforms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.submission.Archives;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** The manual's workflow for a course's repository. Each job gets a new checkout, and the files that were cached. */
+@Tag("long")
+@EnabledOnOs(OS.LINUX)
+class MutationWorkflowTest {
+
+    private static final String LAB = "course/labs/bank/";
+    private static final String HISTORY = "report/bank/history.json";
+
+    @TempDir
+    private Path runner;
+
+    @Test
+    void aWeakenedCheckFailsTheNextJobAndMarksTheNewSurvivor() throws Exception {
+        Programs.require("unzip");
+        String manual = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
+        JsonNode workflow = new ObjectMapper()
+                .valueToTree(new Load(LoadSettings.builder().build())
+                        .loadFromString(manual.split("```yaml")[1].split("```")[0]));
+
+        Path first = checkOut("first", "assert Fee.of(100) == 0; assert Fee.of(99) == 3;");
+        assertThat(run(workflow, first, 0)).contains("no earlier report").doesNotContain("::warning");
+
+        Path second = checkOut("second", "assert Fee.of(500) == 0; assert Fee.of(99) == 3;");
+        restoreCache(workflow, first, second);
+        assertThat(run(workflow, second, 1))
+                .contains(
+                        "--max-drop is exceeded",
+                        "\n::warning file=" + LAB + "project/src/money/Fee.java,line=4,title=bank%3A new survivor::");
+        assertThat(second.resolve("summary.md"))
+                .content()
+                .contains("Fee.java:4, `if (balance % 1000 < 100) {` becomes `if (balance % 1000 <= 100) {`");
+        assertThat(second.resolve(HISTORY)).hasSameTextualContentAs(first.resolve(HISTORY));
+        assertThat(second.resolve("report/annotations.txt")).content().contains("balance %25 1000");
+        assertThat(second.resolve("report/bank/badge.svg"))
+                .content()
+                .contains(" %<")
+                .doesNotContain("100.0");
+    }
+
+    private Path checkOut(String name, String assertions) throws Exception {
+        Path root = runner.resolve(name);
+        Map.of(
+                        ".git/HEAD",
+                        "ref: refs/heads/main",
+                        "course/course.yaml",
+                        "name: Test",
+                        LAB + "lab.yaml",
+                        """
+                        id: bank
+                        title: Fee
+                        passMark: 100
+                        exercise:
+                          class: Fee
+                          imported: {files: {learner: [src], tests: [FeeTest.java]}}
+                          items:
+                            fee: {class: money.FeeTest, category: Core, points: 100}
+                        """,
+                        LAB + "project/src/money/Fee.java",
+                        """
+                        package money;
+                        public class Fee {
+                            static int of(int balance) {
+                                if (balance % 1000 < 100) {
+                                    return 3;
+                                }
+                                return 0;
+                            }
+                        }
+                        """,
+                        LAB + "project/FeeTest.java",
+                        "package money; class FeeTest { @org.junit.jupiter.api.Test void fee() { " + assertions
+                                + " } }")
+                .forEach((file, text) -> OutputFolder.writeFile(root.resolve(file), text));
+        // This kit stands in for the launcher of the release.
+        String launcher = KitProcess.command(List.of(), List.of()).stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ", "exec ", " \"$@\""));
+        Files.write(
+                root.resolve("gossip-kit-1.zip"),
+                Archives.zip(Map.of("gossip-kit-1/kit", launcher.getBytes(StandardCharsets.UTF_8))));
+        return root;
+    }
+
+    private static void restoreCache(JsonNode workflow, Path from, Path to) throws Exception {
+        PathMatcher cached = from.getFileSystem()
+                .getPathMatcher(
+                        workflow.findValue("path").asText().lines().collect(Collectors.joining(",", "glob:{", "}")));
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.map(from::relativize).filter(cached::matches).toList()) {
+                OutputFolder.writeFile(to.resolve(file), Files.readString(from.resolve(file)));
+            }
+        }
+    }
+
+    private static String run(JsonNode workflow, Path root, int exitCode) throws Exception {
+        Script job = Script.run(
+                root,
+                List.of("bash", "-ec", workflow.findValue("run").asText()),
+                Map.of(
+                        "GITHUB_EVENT_NAME", "push",
+                        "GITHUB_STEP_SUMMARY", "summary.md",
+                        "XDG_CACHE_HOME", WorkingFolder.CACHE.toString()));
+        String log = String.join("\n", job.lines());
+        assertThat(job.status()).as(log).isEqualTo(exitCode);
+        return log;
+    }
+}
