@@ -27,6 +27,9 @@
 @template.mutation.suggested(suggested = report.suggested().get(), lab = report.lab())
 @endif
 @template.mutation.scores(report = report)
+@if(report.cost().isPresent())
+@template.mutation.cost(cost = report.cost().get())
+@endif
 @if(!report.classics().isEmpty())
 @template.mutation.classics(page = page)
 @endif
@@ -92,7 +95,7 @@
 <dl class="facts">
 <dt>written mutant</dt><dd>The reference with one deliberate bug. It is killed when, with every seed, a check fails on it or stops it at a limit.</dd>
 <dt>PIT</dt><dd>A tool that makes small automatic changes of the reference, and of the variants, which are other correct solutions.</dd>
-<dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed.</dd>
+<dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed. If the course changes the marking, both are the course's with the first seed. The final mark is for work that is on time, with full points in the mark's other parts.</dd>
 <dt>record and cache</dt><dd>Results of earlier runs of the same code and checks. The record is in the lab's <span class="mono">mutants/failures</span>. The cache is on the machine that wrote this report.</dd>
 <dt>the matrix</dt><dd>■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to the file that it changes: tick Killed there.</dd>
 </dl>

@@ -1,7 +1,32 @@
 package gossipkit.grading.mutation;
 
-/** A mutant as the mutation report shows it in detail: its points, whether it would pass, and a check that kills it. */
-public record ExplainedMutant(MutantResult result, MutantVerdict verdict) {
+import gossipkit.grading.core.result.Points;
+import java.util.Optional;
+
+/**
+ * A mutant as the mutation report shows it in detail: its points, whether it would pass, and a check that kills it.
+ *
+ * @param finalMark present if a course changes the marking. The points and the verdict are then the course's
+ */
+public record ExplainedMutant(MutantResult result, Points points, MutantVerdict verdict, Optional<Points> finalMark) {
+
+    public ExplainedMutant(MutantResult result, MutantVerdict verdict) {
+        this(result, result.score(), verdict, Optional.empty());
+    }
+
+    /** This mutant with what it gets in a course. */
+    public ExplainedMutant with(CourseGrade grade) {
+        return new ExplainedMutant(
+                result,
+                grade.points(),
+                new MutantVerdict(grade.reason(), verdict.killer()),
+                Optional.of(grade.finalMark()));
+    }
+
+    /** {@code , final mark 69.0}; empty without a course's marking. */
+    public String finalMarkText() {
+        return finalMark.map(mark -> ", final mark " + mark).orElse("");
+    }
 
     public String id() {
         return result.mutant().id();

@@ -1,6 +1,7 @@
 package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -71,8 +72,13 @@ public final class IncrementalMatrix {
     }
 
     private List<MutantResult> results() {
+        return resultsIn(run.catalogue());
+    }
+
+    /** The results so far, with the points that the lab of that catalogue awards. */
+    public List<MutantResult> resultsIn(CheckCatalogue catalogue) {
         return mutants.stream()
-                .map(mutant -> MutantResult.of(mutant, failuresOf(mutant), run.catalogue()))
+                .map(mutant -> MutantResult.of(mutant, failuresOf(mutant), catalogue))
                 .toList();
     }
 

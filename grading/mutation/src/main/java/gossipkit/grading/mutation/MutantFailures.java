@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The checks that one mutant fails with one seed. No points are stored, so the result stays valid if they change.
@@ -76,8 +77,10 @@ public record MutantFailures(
 
     /** All tasks, bonus included, with the points that the mutant earns in each. */
     List<ItemReport> items(CheckCatalogue catalogue) {
-        List<CheckResult> results =
-                catalogue.checks().stream().map(this::result).toList();
+        Stream<CheckInfo> dropped = catalogue.lab().items().stream().flatMap(catalogue::dropped);
+        List<CheckResult> results = Stream.concat(catalogue.checks().stream(), dropped)
+                .map(this::result)
+                .toList();
         return Rubric.items(catalogue.lab(), results, catalogue.lab().items());
     }
 

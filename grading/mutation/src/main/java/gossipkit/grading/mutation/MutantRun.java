@@ -12,6 +12,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -192,6 +193,14 @@ public final class MutantRun {
                         result.mutant(),
                         subject -> MutantVerdict.of(decidingGrade(subject, ofMistake), killer))
                 .orElse(MutantVerdict.NOT_COMPILED);
+    }
+
+    /** Grades a mutant that compiles as a submission, with the first seed. */
+    public CourseGrade gradeInCourse(KnownMutant mutant, Function<GradeReport, Points> finalMark) {
+        GradeReport report = withLoaded(
+                        subjects, mutant, subject -> graded(grader.grade(subject, seed, Optional.empty())))
+                .orElseThrow();
+        return new CourseGrade(report.score(), MutantVerdict.reason(report), finalMark.apply(report));
     }
 
     /** Nobody passes with a classic mistake, so a check that shows one saves the rest of the grade. */

@@ -32,7 +32,7 @@ public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
                         .map(failure -> new Killer(method(check), failure))));
     }
 
-    private static Optional<String> reason(GradeReport grade) {
+    static Optional<String> reason(GradeReport grade) {
         List<String> letters =
                 grade.classicMistakes().stream().map(ClassicMistake::letter).toList();
         if (letters.isEmpty()) {

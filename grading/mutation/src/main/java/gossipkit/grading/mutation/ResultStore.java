@@ -60,7 +60,7 @@ public final class ResultStore {
     }
 
     public static Path inCache(KitFolder kit, Lab lab, String name) {
-        return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
+        return cache(kit).resolve(lab.id()).resolve((name + lab.marking().suffixOfChecks()).replace(' ', '-') + ".txt");
     }
 
     /**

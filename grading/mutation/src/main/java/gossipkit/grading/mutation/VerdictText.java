@@ -44,8 +44,8 @@ public final class VerdictText {
         for (ExplainedMutant mutant : mutants) {
             rows.add(List.of(
                     mutant.id(),
-                    mutant.result().score().toString(),
-                    mutant.verdict().word(),
+                    mutant.points().toString(),
+                    mutant.verdict().word() + mutant.finalMarkText(),
                     mutant.killerText()));
         }
         return new Columns(Set.of(1)).text(rows).indent(2);

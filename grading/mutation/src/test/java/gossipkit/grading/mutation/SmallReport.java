@@ -97,6 +97,7 @@ public final class SmallReport {
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
                 List.of(new ExplainedMutant(second, new MutantVerdict(Optional.empty(), Optional.empty()))),
+                Optional.empty(),
                 new ReportProvenance(
                         List.of(ResultOrigin.RECORD, ResultOrigin.NOW),
                         List.of(ResultOrigin.NOW),

@@ -59,6 +59,20 @@ class CourseMatrixTest {
         assertThat(kit("report")).contains("killed only by checks that the course drops: ");
     }
 
+    @Test
+    void theReportOfAShortLabSaysWhatBugsCostThere() throws Exception {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+        OutputFolder.writeFile(
+                folder.resolve("course/course.yaml"), "labs: {versions: {rules: false, maxIfNotPassed: 41}}");
+
+        assertThat(kit("report")).contains("lose points in this course", "not passed, final mark 41.0");
+        for (String page : List.of("report.html", "report.md")) {
+            assertThat(folder.resolve("report").resolve(page))
+                    .content()
+                    .contains("keep full points", "first-null-wins", "guarantees were not run", "final mark 41.0");
+        }
+    }
+
     private String reportDemanding(int values) throws Exception {
         OutputFolder.writeFile(folder.resolve("course/checks/versions/SiblingChecks.java"), CHECK.formatted(values));
         String screen = kit("report");

@@ -48,10 +48,15 @@ public final class Fingerprint {
                         + lab.java().suffix())
                 .addPart(hash(Labs.card(lab.id()), PROSE));
         // The marking is hashed only if the course has changed that of lab.yaml.
-        if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
+        if (hasOwnMarking(lab)) {
             hash.addPart(marking(lab));
         }
         return hash.hex().substring(0, HEX_DIGITS);
+    }
+
+    /** Whether the course's settings give other grades than lab.yaml alone. */
+    public static boolean hasOwnMarking(Lab lab) {
+        return !marking(lab).equals(marking(Labs.whole(lab.id())));
     }
 
     /** The course settings that affect a grade. The course's name, deadlines and hints do not. */

@@ -1,7 +1,9 @@
 package gossipkit.grading.gradebook.marking;
 
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
 import gossipkit.grading.gradebook.platform.PlatformDate;
@@ -90,6 +92,21 @@ public record MarkingScheme(
     /** Requires that the instructor has set the mark, or that {@link #whyNoMark} is empty. */
     public Mark mark(Function<Work, Score> scores, LearnerTerms terms) {
         return mark(scores, terms, terms.corrections);
+    }
+
+    /** The mark of code that is on time, if the mark's other parts have full points. */
+    public static Points markOfCode(GradeReport report) {
+        CourseTerms course = report.lab().terms();
+        MarkingScheme scheme = new MarkingScheme(
+                Work.CODE,
+                report.lab().passMark(),
+                course.parts(),
+                LatePolicy.DEFAULT,
+                course.maxIfNotPassed().map(Points::of));
+        LearnerTerms terms = new LearnerTerms();
+        course.parts().forEach((part, points) -> terms.parts.put(part, new Correction(Points.of(points), "")));
+        return scheme.mark(work -> work == Work.CODE ? Score.of(report) : Score.of(FULL, ""), terms)
+                .points();
     }
 
     /** What {@link #mark} would be if the instructor had neither added nor deducted points. */

@@ -11,6 +11,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.FreeTests;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
@@ -64,6 +65,7 @@ final class CourseCommand extends Subcommand {
             } else {
                 terminal.println("\n" + lab + ", fingerprint " + Fingerprint.of(lab));
                 lines.forEach(line -> terminal.println("  " + line));
+                showCost(lab);
             }
         }
         if (!unchanged.isEmpty()) {
@@ -83,6 +85,21 @@ final class CourseCommand extends Subcommand {
                         new CourseSummary(lab, Labs.whole(lab.id())).warnings().stream()))
                 .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();
+    }
+
+    /** Only where a record or the cache has the mutants' failures: grading them all would take minutes. */
+    private void showCost(Lab lab) {
+        new InstructorOptions.Seeds()
+                .markingOf(equipment, lab)
+                .flatMap(marking -> marking.knownCost(
+                        KnownMutants.of(lab, equipment.mutants().get())))
+                .ifPresent(cost -> {
+                    terminal.println("  " + cost.summary());
+                    if (cost.missesMost()) {
+                        terminal.notice("warning: " + lab + ": most written mutants keep full points. "
+                                + KitCommand.of("report", "--lab", lab, "--out", "report") + " lists them");
+                    }
+                });
     }
 
     private static List<String> describe(CourseFolder course, Lab lab) {

@@ -3,8 +3,11 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.report.CourseMarking;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -17,14 +20,14 @@ final class InstructorOptions {
     static final class Seeds {
 
         @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "First random seed (default 1).")
-        private long seed;
+        private long seed = 1;
 
         @Option(
                 names = "--seeds",
                 paramLabel = "K",
                 defaultValue = "1",
                 description = "Number of seeds, counting up from the first (default 1).")
-        private int seeds;
+        private int seeds = 1;
 
         long first() {
             return seed;
@@ -39,6 +42,14 @@ final class InstructorOptions {
         /** Runs mutants with them. */
         MutantRun run(Equipment equipment, Lab lab) {
             return new MutantRun(equipment.subjects(), equipment.outcomes(lab), seed, seeds);
+        }
+
+        /** The course's marking of that lab, for these seeds; empty if it is that of lab.yaml. */
+        Optional<CourseMarking> markingOf(Equipment equipment, Lab lab) {
+            return Optional.of(Labs.of(lab.id()))
+                    .filter(CourseMarking::isChanged)
+                    .map(inCourse -> new CourseMarking(
+                            equipment.kit(), inCourse, one -> explainedRun(equipment, one), MarkingScheme::markOfCode));
         }
 
         /** The same with whole reports, as a learner gets them. This takes longer. */

@@ -161,11 +161,13 @@ final class ReportCommand extends Subcommand {
 
     private LabAnalysis analysis(Lab lab, List<KnownMutant> mutants) {
         KitFolder kit = equipment.kit();
-        return new LabAnalysis(
+        LabAnalysis analysis = new LabAnalysis(
                 kit,
                 PitTarget.reference(lab, kit).sources(),
                 KnownMutants.of(lab, mutants),
                 seeds.explainedRun(equipment, lab));
+        seeds.markingOf(equipment, lab).ifPresent(analysis::add);
+        return analysis;
     }
 
     private boolean isMutated(Lab lab) {
@@ -199,6 +201,7 @@ final class ReportCommand extends Subcommand {
         }
         Stream.of(
                         folder.describe(new WrittenScore(report.matrix())),
+                        report.cost().map(cost -> List.of(cost.summary())).orElse(List.of()),
                         killedByDroppedChecks(report),
                         report.pit().referenceLines(),
                         report.pit().variantLines(),

@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.ResultOrigin;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param matrix the known mutants against the checks
  * @param differences what each known mutant changes in the reference, by its id
  * @param classics the mutants that make the classic mistakes
+ * @param cost what the written mutants cost in the course, if that changes the marking
  * @param provenance which results were run now
  * @param pit what PIT found
  * @param sources the text of the reference's files, by name
@@ -37,6 +39,7 @@ public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
         List<ExplainedMutant> classics,
+        Optional<MarkingCost> cost,
         ReportProvenance provenance,
         PitFindings pit,
         SortedMap<String, String> sources,
@@ -45,13 +48,14 @@ public record InstructorReport(
 
     /** This report with other results of PIT. */
     public InstructorReport with(PitFindings found) {
-        return new InstructorReport(matrix, differences, classics, provenance, found, sources, changes, suggested);
+        return new InstructorReport(
+                matrix, differences, classics, cost, provenance, found, sources, changes, suggested);
     }
 
     /** This report with suggested tests. */
     public InstructorReport with(SuggestedTests tests) {
         return new InstructorReport(
-                matrix, differences, classics, provenance, pit, sources, changes, Optional.of(tests));
+                matrix, differences, classics, cost, provenance, pit, sources, changes, Optional.of(tests));
     }
 
     /** The survivors of the reference or of a variant. */
@@ -189,6 +193,7 @@ public record InstructorReport(
                 matrix,
                 differences,
                 classics,
+                cost,
                 provenance,
                 pit,
                 sources,

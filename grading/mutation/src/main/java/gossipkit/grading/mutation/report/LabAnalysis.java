@@ -10,9 +10,11 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.mutation.ClassicMutants;
+import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.IncrementalMatrix;
 import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.MutantVerdict;
@@ -36,6 +38,7 @@ public final class LabAnalysis {
     private final List<KnownMutant> mutants;
     private final MutantRun run;
     private final IncrementalMatrix killMatrix;
+    private Optional<CourseMarking> marking = Optional.empty();
     private ResultWithOrigin<GradeReport> referenceGrade;
 
     private record ResultWithOrigin<T>(T result, ResultOrigin origin) {}
@@ -47,6 +50,11 @@ public final class LabAnalysis {
         this.mutants = mutants;
         this.run = run;
         this.killMatrix = new IncrementalMatrix(kit, run, mutants);
+    }
+
+    /** From now on, the report also tells what the mutants cost under that marking. */
+    public void add(CourseMarking ofCourse) {
+        marking = Optional.of(ofCourse);
     }
 
     public Lab lab() {
@@ -98,19 +106,37 @@ public final class LabAnalysis {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             ResultWithOrigin<MutantVerdict> verdict =
                     findOrRun(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
-            classics.add(new ExplainedMutant(result, verdict.result()));
+            ExplainedMutant classic = new ExplainedMutant(result, verdict.result());
+            Optional<ResultWithOrigin<CourseGrade>> inCourse = marking.map(course -> findOrRun(
+                    reportCache("classic mutants in the course"),
+                    result.mutant().id(),
+                    inputs + course.settings(),
+                    CourseGrade.class,
+                    () -> course.grade(result.mutant())));
+            classics.add(inCourse.map(grade -> classic.with(grade.result())).orElse(classic));
             classicOrigins.add(verdict.origin());
+            inCourse.ifPresent(grade -> classicOrigins.add(grade.origin()));
         }
 
         Map<String, Difference> differences = new TreeMap<>();
         mutants.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
+        Optional<MarkingCost> cost =
+                marking.filter(any -> hasScore()).flatMap(course -> course.cost(mutants, progress));
         ReportProvenance provenance = new ReportProvenance(
                 killMatrix.origins(),
                 classicOrigins,
                 referenceGrade.origin(),
                 ResultStore.cache(kit).resolve(lab.id()));
         return new InstructorReport(
-                matrix, differences, classics, provenance, pit, reference.files(), Optional.empty(), Optional.empty());
+                matrix,
+                differences,
+                classics,
+                cost,
+                provenance,
+                pit,
+                reference.files(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void gradeReference() {
