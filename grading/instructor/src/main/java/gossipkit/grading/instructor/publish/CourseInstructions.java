@@ -88,6 +88,10 @@ final class CourseInstructions {
         if (lab.terms().hints().isPresent()) {
             text = HINT_OFFER.matcher(text).replaceAll("");
         }
+        return withNoteBelowTitle(name, text, words);
+    }
+
+    private String withNoteBelowTitle(String name, String text, Words words) {
         if (name.startsWith("README") && !summary(words).isEmpty()) {
             return addBelow(TITLE, text, summary(words));
         }

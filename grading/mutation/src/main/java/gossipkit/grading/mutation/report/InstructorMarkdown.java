@@ -7,6 +7,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.mutation.UnmutatedMethod;
@@ -42,6 +43,7 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
+                + report.cost().map(InstructorMarkdown::cost).orElse("")
                 + changes(report)
                 + survivors(report)
                 + unmutated(report)
@@ -77,6 +79,19 @@ public final class InstructorMarkdown {
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
     }
 
+    private static String cost(MarkingCost cost) {
+        String summary = "**" + cost.summary() + ".** The scores above say what the checks could catch.\n\n";
+        if (cost.unpunished().isEmpty()) {
+            return summary;
+        }
+        return summary + "<details><summary>The mutants that keep full points</summary>\n\n"
+                + cost.noteOnGuarantees() + "\n\n"
+                + cost.unpunished().stream()
+                        .map(mutant -> "- `" + mutant.id() + "`: " + MarkdownText.escape(mutant.title()) + "\n")
+                        .collect(Collectors.joining())
+                + "\n</details>\n\n";
+    }
+
     private static String unmutated(InstructorReport report) {
         List<String> methods = report.pit().unmutated().stream()
                 .map(method -> MarkdownText.escape(method.toString()))
@@ -107,8 +122,8 @@ public final class InstructorMarkdown {
         return MarkdownText.row(
                 "`" + mutant.id() + "`",
                 MarkdownText.escape(mutant.result().mutant().title()),
-                mutant.result().score(),
-                MarkdownText.escape(mutant.verdict().text()),
+                mutant.points(),
+                MarkdownText.escape(mutant.verdict().text() + mutant.finalMarkText()),
                 mutant.killerText()
                         + mutant.verdict()
                                 .killer()
