@@ -128,7 +128,7 @@ final class ReportCommand extends Subcommand {
                 labs.stream().map(lab -> analysis(lab, mutants)).toList();
         List<InstructorReport> reports = new ArrayList<>();
         for (InstructorReport report : folder.compared(stages.run(analyses))) {
-            show(report, folder);
+            show(report, folder, stages);
             reports.add(suggest.isGiven() && report.matrix().hasScore() ? withSuggestions(report, cohort) : report);
         }
         drop.ifPresent(limit -> reports.forEach(report -> limit.compare(report, folder)));
@@ -193,7 +193,7 @@ final class ReportCommand extends Subcommand {
         return report.with(tests);
     }
 
-    private void show(InstructorReport report, InstructorFolder folder) {
+    private void show(InstructorReport report, InstructorFolder folder, ReportStages stages) {
         terminal.println(report.lab());
         if (!report.matrix().hasScore()) {
             report.matrix().errors().forEach(error -> terminal.println("  " + error + "\n"));
@@ -207,6 +207,7 @@ final class ReportCommand extends Subcommand {
                         report.pit().variantLines(),
                         changes(report))
                 .filter(lines -> !lines.isEmpty())
+                .map(lines -> stages.withoutShown(report.lab(), lines))
                 .forEach(lines -> terminal.println("  " + String.join("\n    ", lines)));
         report.pit().problems().forEach(problem -> terminal.println("  " + problem));
         terminal.println("");

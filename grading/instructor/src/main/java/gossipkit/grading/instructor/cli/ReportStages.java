@@ -12,10 +12,13 @@ import gossipkit.grading.mutation.report.InstructorReport;
 import gossipkit.grading.mutation.report.LabAnalysis;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the stages of {@code kit report} in the order in which an instructor wants the results: the score of the written
@@ -23,9 +26,23 @@ import java.util.Optional;
  * writes the results so far.
  *
  * @param mutated the checks of the labs on which PIT is to run
+ * @param shown the lines of each lab that are on the screen already
  */
 record ReportStages(
-        Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
+        Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated, Map<Lab, Set<String>> shown) {
+
+    ReportStages(Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
+        this(terminal, folder, page, pit, mutated, new HashMap<>());
+    }
+
+    /** A score and its details, without the details that an earlier stage has shown. */
+    List<String> withoutShown(Lab lab, List<String> lines) {
+        List<String> rest = new ArrayList<>(lines);
+        if (rest.size() > 1 && rest.subList(1, rest.size()).removeAll(shown.getOrDefault(lab, Set.of()))) {
+            rest.add("for the details, see above");
+        }
+        return rest;
+    }
 
     /** Returns the complete reports, for the caller to show and write. PIT skips a lab whose reference fails. */
     List<InstructorReport> run(List<LabAnalysis> labs) {
@@ -41,7 +58,7 @@ record ReportStages(
                 .toList();
         List<CheckCatalogue> withPassingReference =
                 mutated.stream().filter(checks -> scored.contains(checks.lab())).toList();
-        return new ReportStages(terminal, folder, page, pit, withPassingReference).runAfterScores(labs, earlyLines);
+        return new ReportStages(terminal, folder, page, pit, withPassingReference, shown).runAfterScores(labs, earlyLines);
     }
 
     private List<InstructorReport> runAfterScores(List<LabAnalysis> labs, Map<Lab, List<String>> earlyLines) {
@@ -101,6 +118,7 @@ record ReportStages(
     }
 
     private void show(Lab lab, List<String> lines) {
+        shown.computeIfAbsent(lab, any -> new HashSet<>()).addAll(lines);
         terminal.println(lab + ", " + String.join("\n  ", lines));
         terminal.out().flush();
     }
