@@ -35,8 +35,8 @@
 <p>
 @if(survivor.killer().isPresent())
 It is killed by <a href="#suggested-${survivor.killer().getAsInt()}">suggested test ${survivor.killer().getAsInt()}</a>.
-@elseif(mutation.witness().isPresent())
-Start from the check <span class="mono">${mutation.witness().get().check()}</span>, which is <span class="mono">${mutation.witness().get().method()}</span>.
+@elseif(survivor.startingPoint().isPresent())
+Start from the check <span class="mono">${survivor.startingPoint().get().check()}</span>, which is <span class="mono">${survivor.startingPoint().get().method()}</span>.
 @endif
 @if(survivor.replay().isPresent())
 This command repeats the run on the original:

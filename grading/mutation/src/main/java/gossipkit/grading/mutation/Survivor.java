@@ -43,6 +43,12 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return mutation.witness().flatMap(Witness::run).or(() -> suggested.flatMap(tests -> tests.witnessOf(mutation)));
     }
 
+    /** The witness, if its check is a place to start. An imported test that misses the mutant is about other code. */
+    public Optional<Witness> startingPoint() {
+        return mutation.witness()
+                .filter(one -> !target.lab().isImported() || mutation.coveredBy().contains(one.check()));
+    }
+
     /** The number of the first suggested test that kills the mutant. */
     public OptionalInt killer() {
         return suggested.map(tests -> tests.killerOf(mutation)).orElse(OptionalInt.empty());
