@@ -18,6 +18,7 @@ class EquivalentMutationsCheck {
     private static final Path REPORT =
             Path.of(System.getProperty("reportsDirectory", "target/pit-reports"), "mutations.xml");
     private static final String REASON_INDENT = "    ";
+    private static final String WHOLE = " | * | *";
     private static final int MUTATIONS_MIN = 30;
 
     /** With one of these properties on the command line, PIT may not make each mutation of the list. */
@@ -41,7 +42,10 @@ class EquivalentMutationsCheck {
                 .filter(EquivalentMutationsCheck::wasTried)
                 .map(entry -> entry.replaceFirst(" #\\d+ \\| ", " | "))
                 .toList();
-        assertThat(report.survivors())
+        List<String> survivors = report.survivors().stream()
+                .filter(survivor -> listed.stream().noneMatch(entry -> coversAsAWhole(entry, survivor)))
+                .toList();
+        assertThat(survivors)
                 .filteredOn(survivor -> !listed.contains(survivor))
                 .as(
                         "survivors without an exclusion; PIT's report is in %s",
@@ -49,8 +53,16 @@ class EquivalentMutationsCheck {
                 .isEmpty();
         if (FILTERS.stream().noneMatch(System.getProperties()::containsKey)) {
             assertThat(report.mutations()).as("mutations that PIT tried").isGreaterThan(MUTATIONS_MIN);
-            assertThat(report.survivors()).containsExactlyInAnyOrderElementsOf(listed);
+            assertThat(survivors)
+                    .containsExactlyInAnyOrderElementsOf(listed.stream()
+                            .filter(entry -> !entry.endsWith(WHOLE))
+                            .toList());
         }
+    }
+
+    private static boolean coversAsAWhole(String entry, String survivor) {
+        String method = survivor.replaceFirst(" .*", "").replaceFirst("lambda\\$([^$]+)\\$.*", "$1");
+        return entry.equals(method + WHOLE) || entry.equals(method.replaceFirst("\\..*", ".*") + WHOLE);
     }
 
     @Test

@@ -4,8 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Why no check kills a mutant of PIT, as an author claims in {@code equivalent-mutations.txt}. */
-public record Exclusion(Kind kind, String reason) {
+/**
+ * Why no check kills a mutant of PIT, as an author claims in {@code equivalent-mutations.txt}.
+ *
+ * @param scope the method or class, if the claim is about all of it
+ */
+public record Exclusion(Kind kind, String reason, Optional<String> scope) {
 
     private static final Pattern QUOTATION = Pattern.compile("[\"“]([^\"”]*)[\"”]?");
 
@@ -40,14 +44,14 @@ public record Exclusion(Kind kind, String reason) {
     }
 
     /** @param text the reason, which may begin with its kind and a colon */
-    static Exclusion parse(String text) {
+    static Exclusion parse(String text, Optional<String> scope) {
         String[] parts = text.split("\\s*:\\s*", 2);
         for (Kind kind : Kind.values()) {
             if (parts.length == 2 && parts[0].replaceAll("[-_\\s]+", " ").equalsIgnoreCase(kind.label)) {
-                return new Exclusion(kind, parts[1]);
+                return new Exclusion(kind, parts[1], scope);
             }
         }
-        return new Exclusion(Kind.NONE, text);
+        return new Exclusion(Kind.NONE, text, scope);
     }
 
     /** An error message with a remedy, if the exclusion lacks a reason or its claim is refuted. */

@@ -18,7 +18,8 @@ final class PitCache {
     /** @param text the hash of the sources with their comments and layout, which the line numbers depend on */
     private record Kept(String text, PitResults results) {}
 
-    private record Unmutated(List<UnmutatedMethod> methods) {}
+    /** What PIT's score leaves out. */
+    record Unscored(List<UnmutatedMethod> methods, List<PitMutation> mutants) {}
 
     /** @throws gossipkit.grading.core.base.UsageError if there is no cache to write to */
     PitCache(KitFolder kit) {
@@ -38,16 +39,14 @@ final class PitCache {
         store(target).put(target.name(), target.sources().codeHash(), new Kept(textHash(target), results));
     }
 
-    /** The methods that PIT leaves out. They do not depend on the checks, so they have a file of their own. */
-    List<UnmutatedMethod> unmutated(PitTarget target) {
-        Path file = ResultStore.inCache(kit, target.lab(), "unmutated methods");
+    /** What the score leaves out does not depend on the checks, so it has a file of its own. */
+    Unscored unscored(PitTarget target) {
+        Path file = ResultStore.inCache(kit, target.lab(), "unscored");
         return new ResultStore(file, "", KitVersion.text() + PitMutants.MUTATORS)
-                .get(
-                        target.name(),
-                        textHash(target),
-                        Unmutated.class,
-                        () -> new Unmutated(findMutations(target).unmutated()))
-                .methods();
+                .get(target.name(), textHash(target), Unscored.class, () -> {
+                    PitRun run = findMutations(target);
+                    return new Unscored(run.unmutated(), new PitResults(run.mutations()).unchanged());
+                });
     }
 
     /** Compiles the target and finds its mutations, but runs no check on them. */

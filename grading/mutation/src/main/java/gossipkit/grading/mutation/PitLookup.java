@@ -82,7 +82,7 @@ public final class PitLookup {
                         .map(variant -> outcome(variant, checks))
                         .toList(),
                 false,
-                ofReference.results().isPresent() ? cache.unmutated(reference) : List.of());
+                ofReference.results().isPresent() ? cache.unscored(reference).methods() : List.of());
     }
 
     /**
@@ -132,7 +132,8 @@ public final class PitLookup {
                 || firstCovering(target, mavenReport.stream().toList())
                         .filter(xml -> resultsIfCurrent(xml, target, checks).isEmpty())
                         .isPresent();
-        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), ResultOrigin.PIT_FILE))
+        return results.map(found -> found.withUnchanged(cache.unscored(target).mutants()))
+                .map(found -> PitOutcome.current(target, found, target.exclusions(kit), ResultOrigin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), isStaleIfMissing));
     }
 

@@ -50,6 +50,7 @@ final class PitMutants {
     private final ClassByteArraySource bytecode;
     private final Mutater mutater;
     private final List<MutationDetails> details;
+    private final Set<MutationDetails> unchanged;
 
     /** @param original the classes as javac wrote them, before the gate rewrites them */
     PitMutants(CompiledSubject original) {
@@ -76,12 +77,15 @@ final class PitMutants {
         if (details.size() > Coverage.PROBES_MAX) {
             throw new GraderFault("it has more than " + Coverage.PROBES_MAX + " mutations");
         }
+        this.unchanged = UnchangedMutants.among(details, original.classes());
     }
 
     /** The methods with logic that have no mutant, class by class. */
     List<UnmutatedMethod> unmutated() {
-        Set<Location> mutated =
-                details.stream().map(one -> one.getId().getLocation()).collect(Collectors.toSet());
+        Set<Location> mutated = details.stream()
+                .filter(one -> !isUnchanged(one))
+                .map(one -> one.getId().getLocation())
+                .collect(Collectors.toSet());
         List<UnmutatedMethod> found = new ArrayList<>();
         try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
             PitFilters filters = new PitFilters(original, bytecode, folder.path());
@@ -99,6 +103,9 @@ final class PitMutants {
     }
 
     private String whyUnmutated(ClassTree type, MethodTree method, PitFilters filters) {
+        if (unchanged.stream().anyMatch(one -> one.getId().getLocation().equals(method.asLocation()))) {
+            return "PIT's mutants of it change nothing";
+        }
         List<MutationDetails> dropped = mutater.findMutations(type.name()).stream()
                 .filter(mutation -> mutation.getId().getLocation().equals(method.asLocation()))
                 .toList();
@@ -108,6 +115,10 @@ final class PitMutants {
     /** The mutations, sorted by method and then by instruction. */
     List<MutationDetails> details() {
         return details;
+    }
+
+    boolean isUnchanged(MutationDetails mutation) {
+        return unchanged.contains(mutation);
     }
 
     String fileOf(MutationDetails mutation) {

@@ -44,6 +44,9 @@ public record PitMutation(
 
     static final String NO_COVERAGE = "NO_COVERAGE";
 
+    /** The status of {@link UnchangedMutants}. */
+    private static final String UNCHANGED = "UNCHANGED";
+
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
     /** Older caches lack {@code coveredBy}. */
@@ -126,6 +129,14 @@ public record PitMutation(
                 coveredBy);
     }
 
+    PitMutation asUnchanged() {
+        return with(UNCHANGED, List.of(), Optional.empty());
+    }
+
+    boolean isUnchanged() {
+        return status.equals(UNCHANGED);
+    }
+
     /** Whether no check noticed. */
     public boolean survived() {
         return UNNOTICED.contains(status);
@@ -149,6 +160,10 @@ public record PitMutation(
     PitMutation at(int number, Optional<Exclusion> found) {
         return new PitMutation(
                 file, line, source, method, mutator, number, description, status, killedBy, found, witness, coveredBy);
+    }
+
+    boolean isSameChange(PitMutation other) {
+        return line == other.line && entry().equals(other.entry());
     }
 
     /** Its name by what stays when lines move. Those of one mutator in one line share it. */

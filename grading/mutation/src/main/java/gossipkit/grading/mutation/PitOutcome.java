@@ -25,14 +25,15 @@ public record PitOutcome(
 
     static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, ResultOrigin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
-        List<ExclusionProblem> problems = exclusions.problems(target.exclusionsFile(), results.survivors());
+        List<ExclusionProblem> problems =
+                exclusions.problems(target.exclusionsFile(), results.survivors(), found.unchanged());
         return new PitOutcome(
                 target.name(),
                 Optional.of(results),
                 false,
                 Optional.of(target),
                 problems,
-                Collections.nCopies(found.mutations().size(), origin));
+                Collections.nCopies(results.mutations().size(), origin));
     }
 
     public static PitOutcome missing(String name, boolean stale) {

@@ -19,8 +19,20 @@ import java.util.stream.IntStream;
  */
 public record PitResults(List<PitMutation> mutations) {
 
-    /** @param mutations those of one line in the order of their instructions */
+    /**
+     * The mutants that count in a score, with their exclusions.
+     *
+     * @param mutations those of one line in the order of their instructions
+     */
     static PitResults of(List<PitMutation> mutations, EquivalentMutations exclusions) {
+        return new PitResults(numbered(mutations).stream()
+                .filter(mutation -> !mutation.isUnchanged())
+                .map(mutation -> mutation.at(mutation.place(), exclusions.find(mutation)))
+                .toList());
+    }
+
+    /** Unchanged mutants get a number too, so that an exclusion's number names the same mutant as in PIT's results. */
+    private static List<PitMutation> numbered(List<PitMutation> mutations) {
         Function<PitMutation, String> group = mutation -> mutation.line() + " " + mutation.key();
         Map<String, Long> sizes = mutations.stream().collect(Collectors.groupingBy(group, Collectors.counting()));
         Map<String, Integer> seen = new HashMap<>();
@@ -28,9 +40,20 @@ public record PitResults(List<PitMutation> mutations) {
         for (PitMutation mutation : mutations) {
             String name = group.apply(mutation);
             int place = sizes.get(name) == 1 ? 0 : seen.merge(name, 1, Integer::sum);
-            numbered.add(mutation.at(place, exclusions.find(mutation.at(place, Optional.empty()))));
+            numbered.add(mutation.at(place, Optional.empty()));
         }
-        return new PitResults(List.copyOf(numbered));
+        return numbered;
+    }
+
+    List<PitMutation> unchanged() {
+        return numbered(mutations).stream().filter(PitMutation::isUnchanged).toList();
+    }
+
+    /** The same results with those survivors marked as unchanged, which a {@code mutations.xml} does not say. */
+    PitResults withUnchanged(List<PitMutation> unchanged) {
+        return new PitResults(numbered(mutations).stream()
+                .map(one -> one.survived() && unchanged.stream().anyMatch(one::isSameChange) ? one.asUnchanged() : one)
+                .toList());
     }
 
     /**
@@ -87,6 +110,11 @@ public record PitResults(List<PitMutation> mutations) {
         if (open > 0) {
             counted.add(open + " open");
         }
-        return excluded.toString() + counted;
+        StringJoiner scopes = new StringJoiner(", ", "; ", "").setEmptyValue("");
+        mutations.stream()
+                .flatMap(mutation -> mutation.exclusion().flatMap(Exclusion::scope).stream())
+                .collect(Collectors.groupingBy(scope -> scope, TreeMap::new, Collectors.counting()))
+                .forEach((scope, count) -> scopes.add("the exclusion of all of " + scope + " covers " + count));
+        return excluded.toString() + counted + scopes;
     }
 }

@@ -35,10 +35,13 @@ final class PitRun {
         this.mutants = new PitMutants(original);
     }
 
-    /** All mutations, without results. */
+    /** All mutations, without results. The unchanged ones are marked. */
     List<PitMutation> mutations() {
         return mutants.details().stream()
-                .map(details -> PitMutation.of(details, mutants.fileOf(details), sources.files()))
+                .map(details -> {
+                    PitMutation mutation = PitMutation.of(details, mutants.fileOf(details), sources.files());
+                    return mutants.isUnchanged(details) ? mutation.asUnchanged() : mutation;
+                })
                 .toList();
     }
 
@@ -60,7 +63,11 @@ final class PitRun {
         List<PitMutation> allMutations = mutations();
         List<PitMutation> results = new ArrayList<>();
         for (int number = first; number < Math.min(end, allMutations.size()) && !analysis.hasHung(); number++) {
-            results.add(allMutations.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
+            PitMutation mutation = allMutations.get(number);
+            results.add(
+                    mutation.isUnchanged()
+                            ? mutation
+                            : mutation.with(analysis.judge(load(mutants.mutant(number)), number)));
             progress.ended(number + 1, allMutations.size());
         }
         return new Stretch(results, analysis.hasHung());

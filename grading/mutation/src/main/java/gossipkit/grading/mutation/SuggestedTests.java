@@ -45,12 +45,16 @@ public record SuggestedTests(
         PitMutants all = new PitMutants(reference);
         List<PitMutation> survivors = new ArrayList<>();
         List<TestSuggester.Mutant> mutants = new ArrayList<>();
-        for (int number = 0; number < results.mutations().size(); number++) {
-            PitMutation mutation = results.mutations().get(number);
+        // The results lack the unchanged mutants, so their indices are not PIT's numbers.
+        int[] numbers = IntStream.range(0, all.details().size())
+                .filter(number -> !all.isUnchanged(all.details().get(number)))
+                .toArray();
+        for (int index = 0; index < results.mutations().size(); index++) {
+            PitMutation mutation = results.mutations().get(index);
             if (mutation.survived() && !mutation.leavesDenominator()) {
                 survivors.add(mutation);
                 mutants.add(new TestSuggester.Mutant(
-                        all.mutant(number), new Failure.Place(mutation.file(), mutation.line())));
+                        all.mutant(numbers[index]), new Failure.Place(mutation.file(), mutation.line())));
             }
         }
         ProbedSubject probed = ProbedSubject.in(

@@ -46,7 +46,8 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
     /** The witness, if its check is a place to start. An imported test that misses the mutant is about other code. */
     public Optional<Witness> startingPoint() {
         return mutation.witness()
-                .filter(one -> !target.lab().isImported() || mutation.coveredBy().contains(one.check()));
+                .filter(one ->
+                        !target.lab().isImported() || mutation.coveredBy().contains(one.check()));
     }
 
     /** The number of the first suggested test that kills the mutant. */

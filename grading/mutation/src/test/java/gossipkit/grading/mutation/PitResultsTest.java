@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,50 @@ class PitResultsTest {
                         .survivors())
                 .hasSize(2)
                 .noneMatch(PitMutation::isOpen);
+    }
+
+    @Test
+    void anUnchangedMutantOfAFileIsInNoScoreAndMovesNoExclusion() {
+        PitMutation survivor = SmallReport.mutation("MathMutator", "SURVIVED");
+        List<PitMutation> unchanged = new PitResults(List.of(survivor.asUnchanged(), survivor)).unchanged();
+
+        PitOutcome outcome = SmallReport.ofReference(
+                new PitResults(List.of(survivor, survivor)).withUnchanged(unchanged),
+                SmallReport.exclusions(
+                        "Pinger.one | MathMutator #1 | return 1;",
+                        "Pinger.one | MathMutator #2 | return 1;",
+                        "    Reason."));
+
+        assertThat(outcome.mutations()).singleElement().matches(PitMutation::leavesDenominator);
+        assertThat(outcome.problems()).isEmpty();
+    }
+
+    @Test
+    void anExclusionOfAWholeMethodOrClassCountsItsSurvivorsAndNeedsAReason() {
+        List<PitMutation> all = Stream.of("Till.add", "Till.lambda$add$0", "Till.addAll", "Till.<init>", "Tiller.add")
+                .map(method -> new PitMutation(
+                        "Till.java",
+                        3,
+                        "n++;",
+                        method,
+                        "MathMutator",
+                        0,
+                        "",
+                        "SURVIVED",
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of()))
+                .toList();
+
+        assertThat(PitResults.of(all, SmallReport.exclusions("Till.add | * | *", "    A demo."))
+                        .breakdown())
+                .endsWith("3 open; the exclusion of all of Till.add covers 2");
+        assertThat(PitResults.of(all, SmallReport.exclusions("Till.* | * | *", "    A demo."))
+                        .breakdown())
+                .endsWith("1 open; the exclusion of all of Till covers 4");
+        assertThat(PitResults.of(all, SmallReport.exclusions("Till.* | * | *")).breakdown())
+                .endsWith("5 open");
     }
 
     @Test

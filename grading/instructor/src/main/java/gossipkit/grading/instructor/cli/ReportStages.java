@@ -29,7 +29,12 @@ import java.util.Set;
  * @param shown the lines of each lab that are on the screen already
  */
 record ReportStages(
-        Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated, Map<Lab, Set<String>> shown) {
+        Terminal terminal,
+        InstructorFolder folder,
+        Path page,
+        PitLookup pit,
+        List<CheckCatalogue> mutated,
+        Map<Lab, Set<String>> shown) {
 
     ReportStages(Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
         this(terminal, folder, page, pit, mutated, new HashMap<>());
@@ -58,7 +63,8 @@ record ReportStages(
                 .toList();
         List<CheckCatalogue> withPassingReference =
                 mutated.stream().filter(checks -> scored.contains(checks.lab())).toList();
-        return new ReportStages(terminal, folder, page, pit, withPassingReference, shown).runAfterScores(labs, earlyLines);
+        return new ReportStages(terminal, folder, page, pit, withPassingReference, shown)
+                .runAfterScores(labs, earlyLines);
     }
 
     private List<InstructorReport> runAfterScores(List<LabAnalysis> labs, Map<Lab, List<String>> earlyLines) {
