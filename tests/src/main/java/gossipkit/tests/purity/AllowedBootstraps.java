@@ -25,10 +25,19 @@ final class AllowedBootstraps {
         return METHODS.contains(methodOf(constant)) || BulkOperationRewriter.BOOTSTRAP.equals(constant);
     }
 
-    /** Whether that constant is {@code EnumDesc.of(ClassDesc.of("Colour"), "RED")}, a label in a pattern switch. */
-    static boolean isEnumLabel(Object constant) {
-        return constant instanceof ConstantDynamic label
-                && calls(label, "java/lang/Enum$EnumDesc.of", 2)
+    /** Whether that constant is a label in a pattern switch that javac computes: an enum's value or a primitive type. */
+    static boolean isSwitchLabel(Object constant) {
+        return constant instanceof ConstantDynamic label && (isEnumValue(label) || isPrimitiveType(label));
+    }
+
+    private static boolean isPrimitiveType(ConstantDynamic label) {
+        return methodOf(label.getBootstrapMethod()).equals("java/lang/invoke/ConstantBootstraps.primitiveClass")
+                && label.getBootstrapMethodArgumentCount() == 0;
+    }
+
+    /** Such as {@code EnumDesc.of(ClassDesc.of("Colour"), "RED")}. */
+    private static boolean isEnumValue(ConstantDynamic label) {
+        return calls(label, "java/lang/Enum$EnumDesc.of", 2)
                 && label.getBootstrapMethodArgument(1) instanceof ConstantDynamic type
                 && calls(type, "java/lang/constant/ClassDesc.of", 1);
     }

@@ -185,7 +185,7 @@ final class ForbiddenUses extends Remapper {
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             mapMethodDesc(descriptor);
             for (Object argument : arguments) {
-                if (!AllowedBootstraps.isEnumLabel(argument)) {
+                if (!AllowedBootstraps.isSwitchLabel(argument)) {
                     mapValue(argument);
                 }
             }

@@ -55,7 +55,7 @@ final class PlaceholderRemapper extends Remapper {
 
     @Override
     public Object mapValue(Object value) {
-        return AllowedBootstraps.isAllowed(value) || AllowedBootstraps.isEnumLabel(value)
+        return AllowedBootstraps.isAllowed(value) || AllowedBootstraps.isSwitchLabel(value)
                 ? value
                 : super.mapValue(value);
     }

@@ -52,6 +52,14 @@ class Java25Test {
                     case Pair(var left, var right) -> size(left) + size(right);
                 };
             }
+            record Spot(int x, long y) {}
+            static int half(Object place) {
+                return switch (place) {
+                    case Spot(int x, long y) when x < y -> 1;
+                    case Spot(var x, var y) -> 2;
+                    default -> 0;
+                };
+            }
             static void main() { IO.println(IO.readln()); }
             static void tell(Object value) { throw new AssertionError("<" + value + ">"); }
             static Object order(Set<int[]> set) {
@@ -62,6 +70,7 @@ class Java25Test {
 
     private static final Map<String, String> RESULTS = new TreeMap<>(Map.of(
             "tell(size(new Pair(Dot.SMALL, new Pair(Dot.LARGE, null))));", "10",
+            "tell(half(new Spot(1, 2)) + half(new Spot(2, 1)));", "3",
             "tell(new Early(2).n + Math.clamp(9, 0, 3));", "7",
             "tell(Stream.of(1, 2, 3).parallel().gather(Gatherers.windowFixed(2)).toList().reversed());",
                     "[[3], [1, 2]]",
