@@ -35,12 +35,28 @@ public final class DataFiles {
                 .toList();
         Set<String> data = new HashSet<>(texts.keySet());
         data.removeIf(path -> !isResource(path) && !mayBeData("/" + path, texts.get(path), quoted));
-        Predicate<String> isUsed = path -> !isResource(path)
-                && texts.keySet().stream().anyMatch(user -> !data.contains(user) && uses(texts.get(user), path));
-        while (data.stream().anyMatch(isUsed)) {
-            data.stream().filter(isUsed).toList().forEach(data::remove);
+        Predicate<String> isCode = path -> {
+            Map<String, String> code = new TreeMap<>(texts);
+            code.keySet().removeAll(data);
+            return !isResource(path)
+                    && (liesWithReference(path, code) || code.values().stream().anyMatch(user -> uses(user, path)));
+        };
+        while (data.stream().anyMatch(isCode)) {
+            data.stream().filter(isCode).toList().forEach(data::remove);
         }
         return data;
+    }
+
+    /** Tests may list the files to hand in. As data, an untested part of the solution would go to learners. */
+    private static boolean liesWithReference(String path, Map<String, String> code) {
+        List<String> neighbours = code.keySet().stream()
+                .filter(other -> FilenameUtils.getPath(other).equals(FilenameUtils.getPath(path)))
+                .map(code::get)
+                .toList();
+        return ("/" + path).contains("/src/main/java/")
+                || !("/" + path).contains("/resources/")
+                        && !neighbours.isEmpty()
+                        && neighbours.stream().noneMatch(text -> new TypeReferences(text).mayDeclareTests());
     }
 
     private static boolean mayBeData(String path, String text, List<String> quoted) {
