@@ -14,6 +14,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.publish.ProjectContent;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,24 @@ class LabImportTest {
         assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own")))
                 .containsKeys("src/test/resources/Test.java", "src/test/resources/tiny.class", "cases/Open.java")
                 .containsKey("src/main/java/Tool.java");
+    }
+
+    @Test
+    @Tag("long")
+    void theLabsJavaDataIsNoHelperOfALearnersTests() throws Exception {
+        String sample = "class Test {\n}\n";
+        SampleExercise exercise = pile("", "assert PileTest.class.getResource(\"/Test.java\") != null;")
+                .with("in/src/test/resources/Test.java", sample)
+                .with("ada/src/test/resources/Test.java", sample.replace("\n", "\r\n"))
+                .with(
+                        "ada/src/test/java/MyTest.java",
+                        "import org.junit.jupiter.api.*; class MyTest { @Test void top() { new Pile().top(); } }");
+        exercise.importWith(SampleExercise.DEFAULTS);
+        exercise.load();
+
+        assertThat(OwnTests.find(folder.resolve("ada").toString(), Optional.of(exercise.lab()))
+                        .files())
+                .containsOnlyKeys("src/test/java/MyTest.java");
     }
 
     @Test

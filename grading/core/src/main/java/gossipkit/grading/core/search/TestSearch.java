@@ -100,7 +100,7 @@ final class TestSearch {
 
     /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
     SubjectSources find(Lab lab) throws IOException, Ungradable {
-        List<SourceFile> candidates = usingLab(candidates(lab), lab);
+        List<SourceFile> candidates = usingLab(withoutJavaData(candidates(lab), lab), lab);
         requireSome(candidates, lab);
         SourceReader reader = new SourceReader(name);
         SortedMap<String, String> texts = new TreeMap<>();
@@ -110,6 +110,23 @@ final class TestSearch {
         texts.values().removeIf(text -> text.contains(TASK_TEST_PACKAGE));
         SortedMap<String, String> tests = testsAndHelpers(texts, lab, hasOwnData(texts, lab));
         return new SubjectSources(name, lab, tests).withData(dataOf(tests));
+    }
+
+    /** The lab's data is no helper: a sample class called Test would hide JUnit's annotation. */
+    private static List<SourceFile> withoutJavaData(List<SourceFile> files, Lab lab) throws IOException, Ungradable {
+        Set<String> data = lab.project().checkFiles(false).entrySet().stream()
+                .filter(file -> file.getKey().endsWith(".java"))
+                .map(file -> SourceNormalizer.ofJava(TextFile.decode(file.getValue())))
+                .collect(Collectors.toSet());
+        List<SourceFile> code = new ArrayList<>();
+        for (SourceFile file : files) {
+            if (data.isEmpty()
+                    || !data.contains(SourceNormalizer.ofJava(
+                            TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES))))) {
+                code.add(file);
+            }
+        }
+        return code;
     }
 
     /**
