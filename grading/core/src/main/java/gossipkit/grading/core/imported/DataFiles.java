@@ -49,14 +49,10 @@ public final class DataFiles {
 
     /** Tests may list the files to hand in. As data, an untested part of the solution would go to learners. */
     private static boolean liesWithReference(String path, Map<String, String> code) {
-        List<String> neighbours = code.keySet().stream()
+        boolean isBesideCode = code.keySet().stream()
                 .filter(other -> FilenameUtils.getPath(other).equals(FilenameUtils.getPath(path)))
-                .map(code::get)
-                .toList();
-        return ("/" + path).contains("/src/main/java/")
-                || !("/" + path).contains("/resources/")
-                        && !neighbours.isEmpty()
-                        && neighbours.stream().noneMatch(text -> new TypeReferences(text).mayDeclareTests());
+                .anyMatch(other -> !new TypeReferences(code.get(other)).mayDeclareTests());
+        return ("/" + path).contains("/src/main/java/") || isBesideCode && !("/" + path).contains("/resources/");
     }
 
     private static boolean mayBeData(String path, String text, List<String> quoted) {

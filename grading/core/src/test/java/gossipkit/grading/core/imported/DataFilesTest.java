@@ -20,6 +20,7 @@ class DataFilesTest {
         "src/main/java/, src/test/java/, src/main/java/, false",
         "src/main/java/, src/test/java/, src/main/java/app/, false",
         "src/, test/, src/, false",
+        "flat/, flat/, flat/, false",
         "src/, test/, test/, true",
         "src/, test/, cases/, true"
     })
