@@ -35,10 +35,10 @@ public final class InstructorFolder {
         top = new OutputFolder(out);
         Labs.allWhole().forEach(lab -> histories.put(lab, History.in(out.resolve(lab.id()))));
         // Unless it is a copy, the history at the top may have reports of several labs. It does not name them, and
-        // two labs can have the same checks, so only then is the lab guessed.
+        // two labs can have the same checks, so the lab is guessed only then, and never for one with its own history.
         History atTop = History.in(out);
         if (!histories.containsValue(atTop)) {
-            histories.replaceAll((lab, own) -> atTop.about(lab).last().isPresent() ? atTop.about(lab) : own);
+            histories.replaceAll((lab, own) -> own.last().isPresent() ? own : atTop.about(lab));
         }
     }
 

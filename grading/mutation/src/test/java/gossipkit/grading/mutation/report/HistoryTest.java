@@ -88,6 +88,16 @@ class HistoryTest {
     }
 
     @Test
+    void aLabKeepsItsOwnHistoryIfTheTopHasThatOfAGoneLabWithTheSameChecks() throws IOException {
+        write(Status.KILLED);
+        Files.writeString(folder.resolve("history.json"), """
+                {"schema":1,"reports":[{"kit":"1.8.0","checks":["%s"],
+                "mutants":{},"survivors":[]}]}""".formatted(SmallReport.ANSWERS));
+
+        assertThat(write(Status.KILLED).changes()).contains(List.of());
+    }
+
+    @Test
     void theOldestGo() {
         History history = History.in(folder);
         for (int report = 0; report < 30; report++) {
