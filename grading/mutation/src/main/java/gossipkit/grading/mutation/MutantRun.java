@@ -12,7 +12,6 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -196,11 +195,9 @@ public final class MutantRun {
     }
 
     /** Grades a mutant that compiles as a submission, with the first seed. */
-    public CourseGrade gradeInCourse(KnownMutant mutant, Function<GradeReport, Points> finalMark) {
-        GradeReport report = withLoaded(
-                        subjects, mutant, subject -> graded(grader.grade(subject, seed, Optional.empty())))
+    public GradeReport gradeAsSubmission(KnownMutant mutant) {
+        return withLoaded(subjects, mutant, subject -> graded(grader.grade(subject, seed, Optional.empty())))
                 .orElseThrow();
-        return new CourseGrade(report.score(), MutantVerdict.reason(report), finalMark.apply(report));
     }
 
     /** Nobody passes with a classic mistake, so a check that shows one saves the rest of the grade. */

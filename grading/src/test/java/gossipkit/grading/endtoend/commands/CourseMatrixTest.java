@@ -73,6 +73,19 @@ class CourseMatrixTest {
         }
     }
 
+    @Test
+    void aClassicMutantPassesIfTheOtherPartsLiftItsMarkFarEnough() throws Exception {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+        OutputFolder.writeFile(folder.resolve("course/course.yaml"), """
+                labs:
+                  versions: {parts: {code: 50, talk: 50}, passMark: 78, classicMistakes: [], guarantees: false}
+                """);
+
+        assertThat(kit("report"))
+                .containsPattern("one-clock-for-all +73.5 +passed, final mark")
+                .containsPattern("merge-keeps-everything +\\S+ +not passed, final mark");
+    }
+
     private String reportDemanding(int values) throws Exception {
         OutputFolder.writeFile(folder.resolve("course/checks/versions/SiblingChecks.java"), CHECK.formatted(values));
         String screen = kit("report");

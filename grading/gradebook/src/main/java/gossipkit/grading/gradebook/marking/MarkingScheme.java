@@ -95,7 +95,7 @@ public record MarkingScheme(
     }
 
     /** The mark of code that is on time, if the mark's other parts have full points. */
-    public static Points markOfCode(GradeReport report) {
+    public static Mark markOfCode(GradeReport report) {
         CourseTerms course = report.lab().terms();
         MarkingScheme scheme = new MarkingScheme(
                 Work.CODE,
@@ -105,8 +105,7 @@ public record MarkingScheme(
                 course.maxIfNotPassed().map(Points::of));
         LearnerTerms terms = new LearnerTerms();
         course.parts().forEach((part, points) -> terms.parts.put(part, new Correction(Points.of(points), "")));
-        return scheme.mark(work -> work == Work.CODE ? Score.of(report) : Score.of(FULL, ""), terms)
-                .points();
+        return scheme.mark(work -> work == Work.CODE ? Score.of(report) : Score.of(FULL, ""), terms);
     }
 
     /** What {@link #mark} would be if the instructor had neither added nor deducted points. */

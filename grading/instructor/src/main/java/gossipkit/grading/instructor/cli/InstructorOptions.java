@@ -4,8 +4,11 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.QueueAddress;
+import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.report.CourseMarking;
 import java.util.Optional;
@@ -49,7 +52,12 @@ final class InstructorOptions {
             return Optional.of(Labs.of(lab.id()))
                     .filter(CourseMarking::isChanged)
                     .map(inCourse -> new CourseMarking(
-                            equipment.kit(), inCourse, one -> explainedRun(equipment, one), MarkingScheme::markOfCode));
+                            equipment.kit(), inCourse, one -> explainedRun(equipment, one), Seeds::inCourse));
+        }
+
+        private static CourseGrade inCourse(GradeReport report) {
+            Mark mark = MarkingScheme.markOfCode(report);
+            return CourseGrade.of(report, mark.points(), mark.passed());
         }
 
         /** The same with whole reports, as a learner gets them. This takes longer. */

@@ -7,7 +7,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -26,10 +25,10 @@ import java.util.function.Function;
  *
  * @param lab with the course's settings
  * @param runs gives the run of a lab's checks
- * @param finalMark computes the course's mark for a grade
+ * @param finalMark computes the course's mark and verdict for a grade
  */
 public record CourseMarking(
-        KitFolder kit, Lab lab, Function<Lab, MutantRun> runs, Function<GradeReport, Points> finalMark) {
+        KitFolder kit, Lab lab, Function<Lab, MutantRun> runs, Function<GradeReport, CourseGrade> finalMark) {
 
     /** Whether the course marks that lab's code in any other way than its lab.yaml does. */
     public static boolean isChanged(Lab lab) {
@@ -73,7 +72,7 @@ public record CourseMarking(
 
     /** A whole grade of the mutant in this course, with the guarantees. */
     CourseGrade grade(KnownMutant mutant) {
-        return runs.apply(lab).gradeInCourse(mutant, finalMark);
+        return finalMark.apply(runs.apply(lab).gradeAsSubmission(mutant));
     }
 
     /** Changes whenever a setting does on which {@link #grade} depends. */

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
@@ -28,7 +28,10 @@ class CourseMarkingTest {
 
     private MarkingCost costIn(Lab lab) {
         CourseMarking marking = new CourseMarking(
-                kit.kit(), lab, one -> new MutantRun(kit.subjects(), kit.grader(one), 1, 1), GradeReport::score);
+                kit.kit(),
+                lab,
+                one -> new MutantRun(kit.subjects(), kit.grader(one), 1, 1),
+                report -> CourseGrade.of(report, report.score(), report.passed()));
         Optional<MarkingCost> cost =
                 marking.knownCost(KnownMutants.of(lab, kit.mutants().get()));
         assumeTrue(cost.isPresent(), "the record is stale: run grading/kit mutants --record");
