@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class SceneChecksTest {
 
-    private static final Path SOURCES = Path.of("src/main/java/gossipkit/tests/swim");
+    /** Maven runs this test in the folder tests, and kit verify in the folder solution. */
+    private static final Path SOURCES = Path.of("../tests/src/main/java/gossipkit/tests/swim");
 
     /** The formatter ends each method with a brace that is indented once. */
     private static final Pattern CHECK = Pattern.compile("@Check\\(.*?void (\\w+)(.*?)\\R {4}}", Pattern.DOTALL);

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
         name = "grade",
         description = {
             "Grade a submission: show the points and failures of each task, and what to do next.",
-            "If you write only tests, it shows the mutants that they kill and miss, and its JSON is tests.json."
+            "If you write only tests, it shows the bugs that they find and miss, and its JSON is tests.json."
         },
         exitCodeList = {
             "0:passed; with --task: the task's share of points reaches the pass mark, even if it is not done",

@@ -202,8 +202,10 @@ public final class Verification {
                 .filter(ClassicMistake::marked)
                 .flatMap(mistake -> mistake.checks().stream())
                 .toList();
-        boolean kept =
-                isNothing(reports.get(0), ofSymptoms) && reports.stream().allMatch(Verification::isNextToNothing);
+        // Such code also keeps each statement of a first page that forbids something.
+        List<String> mayPass = new ArrayList<>(ofSymptoms);
+        lab.page().ifPresent(page -> mayPass.addAll(page.statements().keySet()));
+        boolean kept = isNothing(reports.get(0), mayPass) && reports.stream().allMatch(Verification::isNextToNothing);
         String detail = reports.stream()
                 .map(report -> report.subject() + " "
                         + report.reason().orElse(report.score().toString()))
