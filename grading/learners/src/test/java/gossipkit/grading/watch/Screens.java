@@ -3,6 +3,7 @@ package gossipkit.grading.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -38,7 +39,12 @@ public final class Screens {
             assertThat(screen).contains("too few points");
         } else if (!report.classicMistakes().isEmpty()) {
             assertThat(report.classicMistakes()).allMatch(mistake -> headline.contains(mistake.name()));
-            assertThat(screen).containsOnlyOnce("\n    mistake ");
+            CheckReport shown = report.diagnosis().firstFailure().orElseThrow().first();
+            // An essential check or a property of the first page precedes the symptom of a classic mistake.
+            if (shown.showsClassicMistake()
+                    || !shown.essential() && report.lab().marking() != Marking.PAGE) {
+                assertThat(screen).containsOnlyOnce("\n    mistake ");
+            }
         } else if (!report.passed()) {
             assertThat(headline).contains("the guarantee");
         }

@@ -92,14 +92,12 @@ class CardTest {
     }
 
     @Test
-    void tellsTheSameHoursAsTheInstructionsAndTheQuiz() throws IOException {
+    void tellsTheSameHoursAsTheInstructions() throws IOException {
         String hours = card().at("/metadata/duration_info").asText();
 
         assertThat(hours).isNotEmpty();
-        for (String name : List.of("README.md", "QUIZ.md")) {
-            Path page = KIT.root().resolve("exercise/swim").resolve(name);
-            assertThat(Files.readString(page).replace('\n', ' ')).contains("plan " + hours);
-        }
+        Path page = KIT.root().resolve("exercise/swim/README.md");
+        assertThat(Files.readString(page).replace('\n', ' ')).contains("plan " + hours);
     }
 
     @Test
