@@ -78,6 +78,11 @@ public record Bytes(String hex) implements Comparable<Bytes> {
         return bytes;
     }
 
+    /** As {@link #toString}, but {@code ""} with its quotes if there are no bytes, so that a reader sees the value. */
+    public String visible() {
+        return hex.isEmpty() ? "\"\"" : hex;
+    }
+
     // Digits are ordered as the bytes are.
     @Override
     public int compareTo(Bytes other) {

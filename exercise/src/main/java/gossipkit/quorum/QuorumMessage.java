@@ -24,6 +24,6 @@ public record QuorumMessage(Kind kind, Slot slot, Bytes payload, Certificate cer
     /** Shows only the serial of the certificate: {@code ECHO bob:7946#0 78, certificate 3}. */
     @Override
     public String toString() {
-        return kind + " " + slot + " " + payload + ", certificate " + certificate.serial();
+        return kind + " " + slot + " " + payload.visible() + ", certificate " + certificate.serial();
     }
 }

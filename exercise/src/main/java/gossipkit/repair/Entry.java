@@ -54,6 +54,6 @@ public record Entry(long version, Optional<Bytes> value) {
     /** {@code 01@3}, {@code deleted@4}. */
     @Override
     public String toString() {
-        return value.map(Bytes::toString).orElse("deleted") + "@" + version;
+        return value.map(Bytes::visible).orElse("deleted") + "@" + version;
     }
 }

@@ -24,4 +24,9 @@ public record Rumour(String id, Instant expires, String text) {
     public String toString() {
         return id;
     }
+
+    /** An id in the text of a message or an action. A blank one gets quotes, so that a reader sees it. */
+    static String visible(String id) {
+        return id.isBlank() ? '"' + id + '"' : id;
+    }
 }

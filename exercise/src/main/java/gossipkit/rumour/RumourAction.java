@@ -41,7 +41,7 @@ public sealed interface RumourAction {
         /** {@code Deliver(cake)}. */
         @Override
         public String toString() {
-            return "Deliver(" + rumour + ")";
+            return "Deliver(" + Rumour.visible(rumour.id()) + ")";
         }
     }
 }

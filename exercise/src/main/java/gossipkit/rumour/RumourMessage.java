@@ -23,7 +23,7 @@ public sealed interface RumourMessage {
         /** {@code Push[cake, soup]}. */
         @Override
         public String toString() {
-            return "Push" + rumours;
+            return "Push" + text(rumours.stream().map(Rumour::id).toList());
         }
     }
 
@@ -41,7 +41,7 @@ public sealed interface RumourMessage {
         /** {@code Known[cake, soup]}. */
         @Override
         public String toString() {
-            return "Known" + ids;
+            return "Known" + text(ids);
         }
     }
 
@@ -59,8 +59,12 @@ public sealed interface RumourMessage {
         /** {@code Pull[cake, soup]}. */
         @Override
         public String toString() {
-            return "Pull" + held;
+            return "Pull" + text(held);
         }
+    }
+
+    private static String text(Collection<String> ids) {
+        return ids.stream().map(Rumour::visible).toList().toString();
     }
 
     private static Set<String> sorted(Collection<String> ids) {

@@ -32,6 +32,6 @@ public record Sealed(String origin, long number, long timeMillis, Bytes payload,
     /** Without the signature: {@code bob:3 68656c6c6f}. */
     @Override
     public String toString() {
-        return origin + ":" + number + " " + payload;
+        return origin + ":" + number + " " + payload.visible();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * All that a replica knows, or a part of it: a <em>delta</em>. To a state, a dot is <em>unseen</em>; or <em>alive</em>:
@@ -70,12 +71,24 @@ public record SetState(
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        append(text, "alive", alive, alive.isEmpty());
-        append(text, "clock", clock, clock.isEmpty());
-        append(text, "cloud", cloud, cloud.isEmpty());
-        append(text, "increments", increments, increments.isEmpty());
-        append(text, "decrements", decrements, decrements.isEmpty());
+        append(text, "alive", visible(alive), alive.isEmpty());
+        append(text, "clock", visible(clock), clock.isEmpty());
+        append(text, "cloud", cloud.stream().map(SetState::visible).toList(), cloud.isEmpty());
+        append(text, "increments", visible(increments), increments.isEmpty());
+        append(text, "decrements", visible(decrements), decrements.isEmpty());
         return text.isEmpty() ? "nothing" : text.toString();
+    }
+
+    /** A blank element or replica gets quotes, so that a reader sees it. */
+    private static String visible(Object part) {
+        if (part instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> visible(entry.getKey()) + "=" + visible(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (part instanceof Dot dot) {
+            return visible(dot.replica()) + ":" + dot.number();
+        }
+        return part.toString().isBlank() ? "\"" + part + "\"" : part.toString();
     }
 
     private static void append(StringBuilder text, String name, Object part, boolean isEmpty) {

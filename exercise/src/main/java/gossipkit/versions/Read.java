@@ -21,6 +21,6 @@ public record Read(List<Bytes> values, Context context) {
     /** {@code [01, 02] {a=3}}. */
     @Override
     public String toString() {
-        return values + " " + context;
+        return values.stream().map(Bytes::visible).toList() + " " + context;
     }
 }

@@ -39,6 +39,8 @@ public record RegisterState(Context context, Map<Dot, Bytes> values) {
     /** {@code {a:1=01, b:1=02} {a=3, b=1}}. */
     @Override
     public String toString() {
-        return values + " " + context;
+        Map<Dot, String> texts = new TreeMap<>();
+        values.forEach((dot, value) -> texts.put(dot, value.visible()));
+        return texts + " " + context;
     }
 }

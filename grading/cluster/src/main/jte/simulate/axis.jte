@@ -24,7 +24,7 @@
 <canvas id="marks" class="marks" aria-hidden="true"></canvas>
 <input type="range" id="time" min="0" value="0" step="1" aria-label="Time">
 <figure class="chart"><figcaption><span>${informed} <b id="right-now" class="number"></b></span></figcaption><canvas id="right" aria-hidden="true"></canvas></figure>
-<figure class="chart"><figcaption><span><span id="load-what">messages a round</span> <b id="sent-now" class="number"></b></span><span><i class="lost">lost</i> <b id="lost-now" class="number"></b></span></figcaption><canvas id="load" aria-hidden="true"></canvas></figure>
+<figure class="chart"><figcaption><span><span id="load-what">messages a round</span> <b id="sent-now" class="number"></b></span><span><i class="lost">■ lost</i> <b id="lost-now" class="number"></b></span></figcaption><canvas id="load" aria-hidden="true"></canvas></figure>
 <figure class="chart" id="curves"><figcaption></figcaption><canvas id="curve" aria-hidden="true"></canvas></figure>
 <div class="cursor" id="cursor" aria-hidden="true"></div>
 </div>

@@ -5,4 +5,5 @@
 <ul class="legend" id="legend-members" aria-label="What the members are"></ul>
 <ul class="legend" id="legend-view" aria-label="How this member sees the others" hidden></ul>
 <ul class="legend messages" id="legend-messages" aria-label="Messages"></ul>
+<template id="sample"><b class="sample"><svg viewBox="0 0 28 14" aria-hidden="true"><path/></svg></b></template>
 </section>

@@ -11,6 +11,7 @@
 </header>
 <main class="stack">
 @template.classreport.notices(marks = page.report().marks())
+@template.classreport.marks(marks = page.report().marks())
 @template.classreport.scores(page = page)
 @template.classreport.shared(page = page)
 @template.classreport.items(page = page)

@@ -6,19 +6,17 @@
 !{Spread spread = scores.spread().orElse(null);}
 
 <section class="card stack" aria-labelledby="scores">
-<h2 id="scores">Scores</h2>
-<p class="soft">These figures count submissions and only the checks of their code, before lateness and adjustments.</p>
-<dl class="figures">
+<h2 id="scores">Scores of the checks</h2>
+<p class="soft">A score counts only the checks of a submission, so it can differ from the final mark.</p>
+<dl class="figures minor">
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
 <div><dt>graded</dt><dd class="number" id="count">${scores.count()}</dd></div>
 @if(spread != null)
-<div><dt>median</dt><dd class="number" id="median">${spread.median().toString()}</dd></div>
-<div><dt>quartiles</dt><dd class="number"><span id="lower">${spread.lower().toString()}</span> <span class="soft">and</span> <span id="upper">${spread.upper().toString()}</span></dd></div>
-<div><dt>mean</dt><dd class="number" id="mean">${spread.mean().toString()}</dd></div>
+@template.classreport.spread(spread = spread, of = "score", idPrefix = "")
 @endif
 </dl>
 <figure>
-<figcaption class="soft">Submissions that could not be run are left out here, even if their mark is 0. The pass mark is ${page.passMark()}. Green, at the bottom: passed. Red: not passed.</figcaption>
+<figcaption class="soft">How many submissions have a score from 0, from 10, and so on: <span class="swatch passed"></span> passed, <span class="swatch"></span> not passed. A pass needs ${page.passMark()} points, but a serious bug can prevent it at any score. Submissions that could not be run are left out, even if their mark is 0.</figcaption>
 <ol class="histogram">
 @for(var bin : scores.histogram())
 <li><span class="hidden">${bin.label()} points:</span><span class="number count" data-bin="${bin.from()}">${bin.count()}</span><span class="hidden">, of which ${bin.passed()} passed</span><span class="column" aria-hidden="true"><span style="height: ${page.height(bin)}%"><span class="passed" style="height: ${page.passedHeight(bin)}%"></span></span></span><span class="soft number from" aria-hidden="true">${bin.from()}</span></li>

@@ -5,7 +5,7 @@
 <section class="card stack" aria-labelledby="shared">
 <h2 id="shared">Shared mistakes</h2>
 @if(page.report().shared().isEmpty())
-<p class="soft">None.</p>
+<p class="soft">None: no submission shares the mistake that another report shows first.</p>
 @else
 <p class="soft">Each group breaks the same clause of a rule, makes the same classic mistake, or has the same wrong result in a check: the same answer, or the same type of exception. Time-outs and broken guarantees are grouped only by their check. Write one comment for a group, and all of them find it in their reports.</p>
 <ol class="shared">

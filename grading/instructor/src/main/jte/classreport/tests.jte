@@ -15,6 +15,7 @@
 </header>
 <main class="stack">
 @template.classreport.notices(marks = all.shownMarks())
+@template.classreport.marks(marks = all.shownMarks())
 <section class="card stack" aria-labelledby="submissions">
 <h2 id="submissions">Submissions</h2>
 <p>${graded} of ${rows.size()} were graded. A test is wrong if it fails on a correct implementation.</p>

@@ -14,6 +14,9 @@
 </header>
 <main class="stack">
 <section class="card stack" aria-labelledby="result">
+@if(model.headline().isPresent())
+<p class="quoted final">${model.headline().get()}</p>
+@endif
 @if(graded)
 <h2 id="result">@if(report.lacksMutants())No score@else${report.score().toString()} of 100 points@endif</h2>
 <p>A mutant is a solution with one deliberate bug. A test kills it by failing on it, and must pass on every correct solution.
@@ -27,7 +30,7 @@ Your tests kill ${report.killed()} of ${report.mutants().size()} mutants.</p>
 <p class="quoted">${line}</p>
 @endfor
 @endif
-@for(String line : model.account().lines().toList())
+@for(String line : model.account().lines().skip(model.headline().stream().count()).toList())
 <p class="quoted">${line.strip()}</p>
 @endfor
 </section>

@@ -3,13 +3,14 @@
 @param Drawing drawing
 @param String name
 
-<figure class="run">
+<figure class="run${drawing.fitsPhone() ? "" : " listed"}">
 <figcaption class="soft"><span class="quoted">${drawing.diagram().header()}</span>
 @for(var note : drawing.diagram().notes())
 <br><span class="quoted">${note}</span>
 @endfor
 </figcaption>
 <div class="scroll" tabindex="0" role="group" aria-label="The run that breaks: ${name}">
+<div class="picture" style="--width: ${drawing.width()}; --columns: ${drawing.widthOnPhone()}; --height: ${drawing.height()}">
 <svg width="${drawing.width()}" height="${drawing.height()}" viewBox="0 0 ${drawing.width()} ${drawing.height()}" role="group" aria-label="Space-time diagram, time downwards">
 <text class="when" x="60" y="14">${drawing.diagram().unit()}</text>
 @for(var line : drawing.lifelines())
@@ -30,6 +31,8 @@
 @endfor
 </svg>
 </div>
+</div>
+@template.piece.notes(drawing = drawing)
 <div class="chosen" aria-live="polite">
 <p class="told soft quoted">Choose a step with the pointer, Tab or the arrow keys to see its details.</p>
 @for(var row : drawing.diagram().rows())
@@ -38,5 +41,5 @@
 @endif
 @endfor
 </div>
-<p class="legend soft"><span class="mono">o</span> call · <span class="mono">[3]</span> its number · <span class="mono">┊</span> timer · <span class="mono">!</span> changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done by the check · <span class="mono">&gt;</span> printed</p>
+<p class="legend soft">@if(drawing.marksStep())<strong class="blamed">► the step that breaks the rule</strong> · @endif<span class="mono">o</span>&nbsp;call · <span class="mono">[3]</span>&nbsp;its number (a call without an effect may have no row) · <span class="mono">┊</span>&nbsp;timer · <span class="mono">!</span>&nbsp;changed · <span class="mono">#</span>&nbsp;crashed · <span class="mono">X</span>&nbsp;lost · <span class="mono">*</span>&nbsp;done by the check · <span class="mono">&gt;</span>&nbsp;printed</p>
 </figure>

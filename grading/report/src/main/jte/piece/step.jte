@@ -2,8 +2,11 @@
 
 @param Step step
 
-<g class="step" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}</title>
+<g class="step${step.breaksRule() ? " breaks" : ""}" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}${step.breaksRule() ? " (this step breaks the rule)" : ""}</title>
 <rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="30"/>
+@if(step.breaksRule())
+<rect class="blame" x="0" y="${step.y() - 15}" width="12" height="30"/><text class="blame-sign" x="6" y="${step.y() + 4}">►</text>
+@endif
 <text class="when" x="60" y="${step.y() + 4}">${step.time()}</text>
 @for(var shaft : step.shafts())
 <path class="shaft ${shaft.lost() ? "lost" : ""}" d="M${shaft.fromX()} ${shaft.fromY()}L${shaft.toX()} ${shaft.toY()}"/>
@@ -24,6 +27,9 @@
 <text class="label" x="${step.label().get().x()}" y="${step.label().get().y()}">${step.label().get().text()}</text>
 @endif
 <text class="said" x="${step.textX()}" y="${step.y() + (step.timers().isEmpty() ? 4 : -2)}">${step.text()}</text>
+@if(!step.key().isEmpty())
+<text class="key" x="${step.textX()}" y="${step.y() + 4}">${step.key()}</text>
+@endif
 @if(!step.timers().isEmpty())
 <text class="timers" x="${step.textX()}" y="${step.y() + 11}">${step.timers()}</text>
 @endif

@@ -14,9 +14,12 @@
 @if(!page.feedback().paragraphs().isEmpty())
 <section class="card stack feedback" aria-labelledby="feedback">
 <h2 id="feedback">From your instructor</h2>
+@if(page.feedback().mark().isPresent())
+<p class="quoted final">${page.feedback().mark().get()}</p>
+@endif
 <ul>
-@for(int i = 0; i < page.feedback().paragraphs().size(); i++)
-<li class="quoted${i == 0 && page.feedback().opensWithMark() ? " final" : ""}">${page.feedback().paragraphs().get(i)}</li>
+@for(var paragraph : page.feedback().afterMark())
+<li class="quoted">${paragraph}</li>
 @endfor
 </ul>
 </section>

@@ -5,13 +5,16 @@
 
 <section class="card score stack" aria-label="Result">
 @if(page.isGraded())
-<p class="total"><strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
+<p class="total">@if(page.feedback().mark().isPresent())<span class="soft">score of the checks:</span> @endif<strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
 <div class="scale" style="--mark: ${Result.isOfOneTask(page.report()) ? 100 : page.report().lab().passMark()}%">
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>
 <p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">${page.scope()}</span></p>
 @if(page.next().isPresent())
 <p>Next: <strong class="quoted">${page.next().get()}</strong></p>
+@endif
+@if(page.failsDespitePoints())
+<p class="soft">The points are enough, but a pass needs more.</p>
 @endif
 @for(var obstacle : page.obstacles())
 <p class="bad"><strong>${obstacle}</strong></p>

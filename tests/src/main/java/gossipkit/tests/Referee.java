@@ -124,7 +124,13 @@ public final class Referee {
     public <S> void play(List<S> steps, Consumer<S> player) {
         for (int done = 1; done <= steps.size(); done++) {
             looks = done % inspectionInterval == 0 || done == steps.size();
-            player.accept(steps.get(done - 1));
+            S step = steps.get(done - 1);
+            if (inspectionInterval == 1) {
+                CheckStep.begin().judge(() -> player.accept(step));
+            } else {
+                // A wrong state may be some steps old when it is seen, so no step is blamed.
+                player.accept(step);
+            }
         }
     }
 

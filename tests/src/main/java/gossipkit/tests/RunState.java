@@ -32,6 +32,8 @@ public final class RunState {
     private String lastCallReturningNull;
     private Error lastLimitError;
     private volatile Throwable firstStop;
+    private int recordedCalls;
+    private int lastRecordedCommand;
 
     private record Crash(Throwable thrown, Supplier<String> call) {}
 
@@ -108,6 +110,20 @@ public final class RunState {
         Optional<Supplier<Holdings>> taken = Optional.ofNullable(offer).filter(any -> offeredIn == lastRun);
         offer = null;
         return taken;
+    }
+
+    /** The grader has recorded the call with this ordinal for a diagram. A command is a call that is no query. */
+    public void recorded(int ordinal, boolean isCommand) {
+        recordedCalls = ordinal;
+        lastRecordedCommand = isCommand ? ordinal : lastRecordedCommand;
+    }
+
+    int recordedCalls() {
+        return recordedCalls;
+    }
+
+    int lastRecordedCommand() {
+        return lastRecordedCommand;
     }
 
     public void threw(Throwable thrown, Supplier<String> call) {

@@ -10,9 +10,11 @@ import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The run of a simulated cluster. Hand it to {@link Subject#began} before members are called.
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 public record TracedRun(Trace trace, Words words, Optional<String> alone) implements Run {
 
     private static final Pattern ROUTINE = Pattern.compile("(tick|handleTimer)\\(.*", Pattern.DOTALL);
+    private static final Pattern IDLE_NETWORK = Pattern.compile("^\\d+ members(, seed -?\\d+), latency 0 to 0 ms");
 
     /** A run in which each member is the class under test. */
     public TracedRun(Trace trace, Words words) {
@@ -85,6 +88,18 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
             return event instanceof TraceEvent.Noted noted ? noted.member().stream() : Stream.of();
         }
 
+        /** An entry of a member's view; empty to list its fields. A chart shows its first word: {@code ALIVE@5}. */
+        @API(status = API.Status.INTERNAL)
+        default Optional<String> entry(Object entry) {
+            return Optional.empty();
+        }
+
+        /** The states with which the texts of {@link #entry} begin, at most four, from healthy to gone. */
+        @API(status = API.Status.INTERNAL)
+        default List<String> states() {
+            return List.of();
+        }
+
         /** The beginning that need not be shown. */
         default Story.Prelude prelude(List<TraceEvent> events) {
             return Story.Prelude.NONE;
@@ -95,13 +110,21 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
     public Story story() {
         List<TraceEvent> events = trace.events();
         return new Story(
-                trace.header(),
+                header(),
                 "ms",
                 events.stream().flatMap(this::told).toList(),
                 trace.dropped(),
                 trace.endMillis(),
                 trace.dropped() == 0 ? words.prelude(events) : Story.Prelude.NONE,
                 alone.isPresent());
+    }
+
+    /** A simulator that only hosts one member has a size and a network that play no part in the run. */
+    private String header() {
+        return alone.map(member -> IDLE_NETWORK
+                        .matcher(trace.header())
+                        .replaceFirst(Matcher.quoteReplacement(member) + " with scripted peers$1"))
+                .orElse(trace.header());
     }
 
     @Override

@@ -4,6 +4,7 @@ import gossipkit.net.Address;
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Demands;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * One member under test, whose peers are scripted by the check. Its clock starts at the epoch, and time passes only
@@ -138,10 +140,17 @@ public final class LoneMember<P> {
         actionText.demand(rule, expected, found);
     }
 
+    /** The failure of the last call, which has accepted null. Only now does the diagram get that call. */
+    @API(status = API.Status.INTERNAL)
+    public RuleBroken notRefused(String text) {
+        trace.called(now, text);
+        return Demands.notRefused(text);
+    }
+
     /** Demands that a call with a null argument throws {@link NullPointerException} (rule R1 of most labs). */
     public void demandRefused(String text, Consumer<P> call) {
         if (!ask(text, called -> Demands.refuses(() -> call.accept(called)))) {
-            throw Demands.notRefused(text);
+            throw notRefused(text);
         }
     }
 }

@@ -35,8 +35,8 @@ public class RandomChoiceChecks {
 
     @Property(tries = 1)
     @Check(task = "push", rules = "P1.new-draw", falseAlarm = Draws.FALSE_ALARM)
-    void theNextPeersCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
-        Draws.assertRandom("push ticks", 2, seed, stream -> {
+    void theNextPeersCannotBeGuessed(@ForAll @IntRange(max = 1000) int variant) {
+        Draws.assertRandom("push ticks", 2, variant, stream -> {
             Member ann = Member.start(Values.PUSH_ONLY.withFanout(2), stream);
             ann.isGiven(Values.CAKE);
             return receiversOfTicks(Push.class, () -> ann.pushTick(PEERS), "P1.hot-rumours-are-pushed");
@@ -45,8 +45,8 @@ public class RandomChoiceChecks {
 
     @Property(tries = 1)
     @Check(task = "pull", rules = "Q1.new-draw", falseAlarm = Draws.FALSE_ALARM)
-    void theNextPeerCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
-        Draws.assertRandom("pull ticks", 1, seed, stream -> {
+    void theNextPeerCannotBeGuessed(@ForAll @IntRange(max = 1000) int variant) {
+        Draws.assertRandom("pull ticks", 1, variant, stream -> {
             Member ann = Member.start(RumourSettings.defaults().withPullEvery(1), stream);
             return receiversOfTicks(Pull.class, () -> ann.tick(PEERS), "Q1.a-pull-is-due");
         });

@@ -22,7 +22,6 @@ import gossipkit.rumour.Rumours;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Trial;
 import gossipkit.tests.rumour.harness.Actions;
 import gossipkit.tests.rumour.harness.Conversation;
@@ -148,7 +147,7 @@ public class ReplayChecks {
             }
             throw crash;
         }
-        throw new RuleBroken("R1", what + " to throw a NullPointerException", "no exception");
+        throw ann.notRefused(what);
     }
 
     @Property(tries = Trial.CARELESS_TRIES)

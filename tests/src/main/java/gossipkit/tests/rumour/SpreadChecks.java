@@ -126,10 +126,10 @@ public class SpreadChecks {
     @Check(rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"})
     void anyGroup(
             @ForAll @IntRange(min = 3, max = 6) int members,
-            @ForAll @IntRange(max = 1000) int seed,
+            @ForAll @IntRange(max = 1000) int variant,
             @ForAll boolean slow,
             @ForAll boolean faulty) {
-        SimulationSettings calm = Group.calm(members, seed);
+        SimulationSettings calm = Group.calm(members, variant);
         SimulationSettings slowOrNot = slow ? calm.withLatency(Duration.ZERO, Duration.ofSeconds(3)) : calm;
         SimulationSettings network = faulty ? slowOrNot.withLoss(LOSS).withDuplication(LOSS) : slowOrNot;
         String[] rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"};

@@ -9,6 +9,7 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
@@ -74,6 +75,7 @@ public class IndirectProbeChecks {
         SoloMember member = SoloMember.start().among(Peer.numbers(2, 6));
         Actions actions = member.tick();
         Peer target = Pinged.in(actions, "P1.one-ping-per-tick").target();
+        CheckStep step = CheckStep.begin();
         actions = actions.and(member.advance(member.config().probeTimeout()));
         for (int periods = 0; periods < 3 && actions.sends(PingReq.class).isEmpty(); periods++) {
             Optional<MemberState> held = member.state(target).filter(state -> state != MemberState.ALIVE);
@@ -84,11 +86,12 @@ public class IndirectProbeChecks {
                                     peer.equals(target) || member.state(peer).isEmpty())) {
                 throw new RuleBroken("M1.new-member-is-stored", "node2..node6 in allMembers()", "only " + target);
             }
-            demandNoSymptom(
+            step.judge(() -> demandNoSymptom(
                     "P4.relays-are-asked",
                     held.isPresent(),
                     "PingReqs for " + target + " before it is suspected",
-                    "no PingReq, and " + target + " " + held.orElse(MemberState.ALIVE));
+                    "no PingReq, and " + target + " " + held.orElse(MemberState.ALIVE)));
+            step = CheckStep.begin();
             actions = member.nextTick();
         }
     }

@@ -216,7 +216,8 @@ exercise:
     B3.all-deliver:
       says: in a tree of peers, every member delivers each message
       hints:
-        - A member never delivered the message. Did it get no Gossip, or get one and return no Deliver?
+        - A member never delivered the message. Did it get no Gossip, or did its call of handleMessage or broadcast
+          return no Deliver?
         - Find the first call in the diagram that does too little. The member that broadcasts delivers too, and each
           broadcast needs a new id (B1).
         - For a new message, return a Deliver and a Gossip for each peer except the sender.
@@ -348,8 +349,8 @@ exercise:
     G2.a-holder-is-asked:
       says: if an announced message has not come after graftTimeout, a holder gets Graft
       hints:
-        - The wait is over, and the Graft did not come as expected. Do you read each IHave to its end, and start a
-          timer of graftTimeout for each missing id?
+        - The expected Graft was not sent at the end of the wait. Did it go out earlier? Do you read each IHave to its
+          end, and start a timer of graftTimeout for each missing id?
         - "Look for a return or a break in the loop over the ids (G1). Then look at the timers in the diagram: their
           delay, and whether two messages share a name or a wait."
         - Keep the holders for each id. When its timer runs out and it is still missing, send one holder Graft.
@@ -506,7 +507,7 @@ exercise:
       hints:
         none-of-three-thousand-numbers-comes-twice: This check makes 3,000 broadcasts, and restarts the member after
           each 100.
-        null-is-refused-and-changes-nothing: This check begins with calls with null, which must change nothing.
+        null-is-refused-and-changes-nothing: This check makes calls with null, which must change nothing.
 
     tree:
       category: Core

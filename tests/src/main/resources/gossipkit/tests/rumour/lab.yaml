@@ -283,18 +283,19 @@ exercise:
         - maxRumours limits a Push, and not the number of hot rumours.
         - Copy the rumours into the Push, and leave all of them hot.
     C1.only-a-known-cools:
-      says: a rumour is hot as long as no Known has named it
+      says: a new rumour is hot, and only Knowns that name it while it is held can cool it
       hints:
-        - No Known has named this rumour, but it is not in hot(). Did it never become hot, or did the last call remove
-          it?
-        - Look at each place that adds to the hot rumours or removes from them. A Known counts only for the ids in it.
+        - Since this rumour came, no Known has named it, but it is not in hot(). Did it never become hot, did the last
+          call remove it, or do you count Knowns that came before it?
+        - Look at each place that adds to the hot rumours or removes from them. A Known counts only for the ids in it,
+          and only while these are hot.
         - Make each new rumour hot, with a count of its own that begins at 0. Only a Known with its id raises that
           count.
     C1.hot-until-cool-after:
       says: a rumour stays hot until coolAfter Knowns have named it
       hints:
         - This rumour stopped too early. Where does your count of Knowns begin, what raises it, and how do you compare
-          it with coolAfter?
+          it with coolAfter? A Known that came before the rumour does not count.
         - Each rumour has its own count. It begins at 0, and only a Known that names the rumour adds 1.
         - Add 1, and then cool the rumour if the count is at least settings.coolAfter().
     C1.cold-at-cool-after:
@@ -309,8 +310,8 @@ exercise:
     C1.the-group-falls-quiet:
       says: when all members hold a rumour, they stop pushing it
       hints:
-        - The group should be quiet by now, but rumours are still pushed. Are these Pushes answered by Knowns, and do
-          the Knowns cool the rumour?
+        - The group should be quiet by now, but ticks still send Pushes. Are these empty? If not, are they answered by
+          Knowns, and do the Knowns cool the rumour?
         - Look at K1 for cold rumours, and for a Push or a Pull that makes a cold rumour hot again (C2).
         - Answer each held rumour with a Known, count each Known, and never reset a count.
     C2.cold-is-still-held:

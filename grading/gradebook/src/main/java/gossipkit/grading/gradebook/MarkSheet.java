@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook.Problem;
 import gossipkit.grading.gradebook.handin.Notice;
@@ -22,12 +23,14 @@ import java.util.stream.Collectors;
  * @param notices sorted by kind
  * @param authors the learners, by the name of their submission
  * @param total a sentence that says how many learners have passed, have not passed, or have no mark
+ * @param points the final marks of all learners who have one, the lowest first
  */
 public record MarkSheet(
         List<Problem> problems,
         List<ListedNotice> notices,
         Map<String, List<Author>> authors,
         String total,
+        List<Points> points,
         Upload upload) {
 
     public enum Upload {
@@ -58,7 +61,12 @@ public record MarkSheet(
                         .add(new Author(roster.format().isPresent() ? label : key, result.mark(), result.isWritten()));
             }
         }
-        return new MarkSheet(problems, notices, authors, total(results, notices), upload);
+        List<Points> points = results.stream()
+                .flatMap(result -> result.mark().stream())
+                .map(Mark::points)
+                .sorted()
+                .toList();
+        return new MarkSheet(problems, notices, authors, total(results, notices), points, upload);
     }
 
     private static String total(List<LearnerResult> results, List<ListedNotice> notices) {
@@ -93,7 +101,7 @@ public record MarkSheet(
                         .thenComparing(ListedNotice::whoText)
                         .thenComparing(ListedNotice::markText))
                 .toList();
-        return new MarkSheet(List.of(), anonymousNotices, anonymousAuthors, total, upload);
+        return new MarkSheet(List.of(), anonymousNotices, anonymousAuthors, total, points, upload);
     }
 
     /** The final marks of a submission's authors, in words; empty if they are just its score. */

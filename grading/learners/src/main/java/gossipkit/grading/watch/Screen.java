@@ -177,7 +177,7 @@ record Screen(String subject, Paint paint) {
                 .map(refusal -> "\n" + paint.bad(NotGraded.text(refusal)) + "\n")
                 .orElseGet(() -> failure(standing, columns, true)
                         + grades.newest()
-                                .map(report -> OpenTodos.text(report, paint))
+                                .map(report -> OpenTodos.text(report, grades.fresh()::contains, paint))
                                 .orElse("")
                         + PrintedText.of(grades.newest()
                                 .map(report -> report.diagnosis().printedElsewhere())

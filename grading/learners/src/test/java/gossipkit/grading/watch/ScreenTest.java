@@ -96,6 +96,17 @@ class ScreenTest {
     }
 
     @Test
+    void namesNoTodoFromBeforeTheSave() {
+        Standing saved = Reports.graded(Reports.todo(Swim.item("leave"), Swim.item("bootstrap")))
+                .after(new Event.Saved())
+                .after(new Event.Graded(Reports.full(Swim.item("bootstrap"))));
+
+        assertThat(text(saved, 100))
+                .contains("Next: task 9, leave")
+                .doesNotContain("Not written yet", "GossipProtocol.java:56");
+    }
+
+    @Test
     void saysThatWhatHungGoesOn() {
         Standing stuck = Reports.graded(Reports.failing(Swim.item("leave"), Outcome.TIMED_OUT, "c"));
         assertThat(text(stuck, 100)).contains("The call that hung is still running");

@@ -70,6 +70,26 @@ class AnimationPageTest {
     }
 
     @Test
+    void itOpensWithARunningSeedAndAFewLines() {
+        open("");
+
+        assertThat(text("#view")).doesNotContain("not joined yet");
+        assertThat(text("#now")).containsOnlyOnce("running").containsOnlyOnce("send SyncRequest to node1");
+    }
+
+    @Test
+    void noTwoSignsOfALegendDifferOnlyInColour() {
+        open("");
+
+        for (String legend : List.of("#legend-members", "#legend-messages")) {
+            assertThat(browser.all(legend + " b"))
+                    .map(sign -> sign.getDomProperty("innerHTML"))
+                    .hasSizeGreaterThan(3)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
     void itEndsAtTheEnd() {
         open("#t=59.9&speed=20");
         browser.find("#play").click();
@@ -87,7 +107,7 @@ class AnimationPageTest {
 
         assertThat(text("#clock")).isEqualTo("10.000 s");
         assertThat(text("#view")).contains("crashed 3 node3, node17, node42");
-        assertThat(text("#now")).contains("crash: node3, node17, node42", "node3: crashed");
+        assertThat(text("#now")).contains("crash: node3, node17, node42", "node3, node17, node42: crashed");
 
         jump("leave: node8");
         // node3 is back.

@@ -72,7 +72,7 @@ class ReportPageTest {
         browser.open(report);
 
         assertThat(browser.find(".score").getText())
-                .contains("guarantee: lost messages rarely make a running member a suspect")
+                .contains("guarantee: \"lost messages rarely make a running member a suspect")
                 .containsOnlyOnce("Next")
                 .doesNotContain("is next");
     }
@@ -86,6 +86,39 @@ class ReportPageTest {
                 .isLessThan(800);
         browser.unfold();
         assertThat(browser.find("main").getText()).containsOnlyOnce("replay indirect_probe.silence-asks-the-relays");
+    }
+
+    @Test
+    void theStepThatBreaksTheRuleIsMarked() {
+        browser.open(report);
+
+        assertThat(browser.all(".first .step.breaks"))
+                .singleElement()
+                .satisfies(step -> assertThat(step.getText()).contains("►", "node4: ALIVE -> SUSPECT"));
+    }
+
+    @Test
+    void onAPhoneEachStepHasItsWholeNoteOnTheScreen() {
+        browser.open(report, 390, "light");
+
+        assertThat(browser.all("[aria-labelledby=first] .step-notes li"))
+                .hasSameSizeAs(browser.all("[aria-labelledby=first] .step"))
+                .allMatch(note -> note.isDisplayed() && note.getRect().x + note.getRect().width <= 390);
+    }
+
+    @Test
+    void aFinalMarkIsLargerThanTheScore() throws IOException {
+        Feedback mark = new Feedback(List.of("final mark: 9.0 of 100, not passed", "4 days late"), true);
+        browser.open(Files.writeString(
+                folder.resolve("marked.html"), new ReportPage(Reports.graded("mine"), "mine", 1, mark).html()));
+
+        assertThat(fontSize(".final")).isGreaterThan(fontSize("#score") * 1.5);
+        assertThat(browser.find(".score").getText()).startsWith("score of the checks: ");
+    }
+
+    private static double fontSize(String selector) {
+        return Double.parseDouble(
+                browser.find(selector).getCssValue("font-size").replace("px", ""));
     }
 
     @Test
@@ -108,14 +141,16 @@ class ReportPageTest {
 
         assertThat(browser.find(".first .chosen").getText())
                 .containsOnlyOnce("After call")
-                .containsPattern("node4\\s+state=SUSPECT.*\\s+before: state=ALIVE");
+                .containsPattern("node4\\s+SUSPECT@0\\s+before: ALIVE@0");
     }
 
     @Test
     void aBrokenGuaranteeHasAChartAndThoseThatHoldShareALine() {
         browser.open(report);
 
-        assertThat(browser.find(".beliefs").getText()).contains("node1", "SUSPECT", "found broken at");
+        assertThat(browser.find(".beliefs").getText())
+                .contains("node1", "ALIVE@5", "SUSPECT", "found broken at")
+                .doesNotContain("incarnation=");
         assertThat(browser.find("#guarantees-that-hold").getText()).matches("\\d of 6 holds?");
     }
 

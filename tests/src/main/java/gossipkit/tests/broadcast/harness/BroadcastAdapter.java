@@ -144,6 +144,6 @@ public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol
 
     /** The application of one member says something to all. */
     public static void broadcast(Cluster<BroadcastProtocol> cluster, int member, Bytes payload) {
-        cluster.call(member, "broadcast(" + payload + ")", speaker -> speaker.broadcast(payload));
+        cluster.call(member, "broadcast(" + payload.visible() + ")", speaker -> speaker.broadcast(payload));
     }
 }

@@ -11,7 +11,7 @@ import gossipkit.net.Bytes;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
-import gossipkit.tests.Demands;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
@@ -48,6 +48,11 @@ public final class Member {
 
     /** Reported in place of a later failure, which it may have caused. On its own, it fails no check. */
     private Optional<RuleBroken> failedSetUp = Optional.empty();
+
+    private LastStep last = new LastStep(CheckStep.begin(), Actions.NONE, "");
+
+    /** The last input or wait. {@code when} tells a wait's time span, since the diagram shows other times too. */
+    private record LastStep(CheckStep step, Actions actions, String when) {}
 
     /** With the default settings, and those peers. */
     public Member(int... peers) {
@@ -132,7 +137,9 @@ public final class Member {
 
     /** Time passes, and timers run out. */
     public Actions pass(Duration howLong) {
-        return Actions.of(timersIn(howLong));
+        String when = " from " + now() + " to " + (now() + howLong.toMillis()) + " ms";
+        last = new LastStep(CheckStep.begin(), Actions.of(timersIn(howLong)), when);
+        return last.actions();
     }
 
     /** Time passes: what each timer leads to, in their order. */
@@ -141,10 +148,13 @@ public final class Member {
     }
 
     private Actions act(Runnable call) {
-        return Actions.of(group.record(running -> {
+        CheckStep step = CheckStep.begin();
+        Actions actions = Actions.of(group.record(running -> {
             call.run();
             running.runFor(Duration.ZERO);
         }));
+        last = new LastStep(step, actions, "");
+        return actions;
     }
 
     /** Virtual milliseconds since the beginning. */
@@ -189,13 +199,25 @@ public final class Member {
      */
     public void demandActions(String rule, Actions expected, Actions found) {
         if (!expected.isSameAs(found)) {
-            throw failedSetUp.orElse(new RuleBroken(rule, words.of(expected), words.of(found)));
+            String when = found == last.actions() ? last.when() : "";
+            throw failedSetUp.orElse(broken(rule, words.of(expected) + when, found));
         }
+    }
+
+    /** Equal actions may come from an earlier step, so only the same object blames the last one. */
+    private RuleBroken broken(String rule, String expected, Actions found) {
+        if (found != last.actions()) {
+            return new RuleBroken(rule, expected, words.of(found));
+        }
+        boolean silentWait = found.all().isEmpty() && !last.when().isEmpty();
+        return last.step().blame(new RuleBroken(rule, expected, silentWait ? "nothing" + last.when() : words.of(found)));
     }
 
     /** Demands something of actions, and shows them if it does not hold. */
     public void demand(String rule, boolean holds, String expected, Actions found) {
-        Demands.demand(rule, holds, expected, words.of(found));
+        if (!holds) {
+            throw broken(rule, expected, found);
+        }
     }
 
     /** It should deliver a new message from that peer, and send it to those. */

@@ -1,6 +1,7 @@
 package gossipkit.tests.quorum.model;
 
 import gossipkit.quorum.Kind;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.quorum.model.Call.Arrival;
@@ -66,7 +67,7 @@ public final class Diagnosis {
         if (mismatch.crash().isPresent()) {
             throw mismatch.crash().get();
         }
-        throw mismatch.as(cause.clause());
+        throw CheckStep.lastCall().blame(mismatch.as(cause.clause()));
     }
 
     private Optional<Cause> causeInLimits() {

@@ -63,7 +63,7 @@ record ExpectedViews(
     }
 
     private String knownsText(int times) {
-        return " (Knowns that named it: " + times + ", coolAfter: " + settings.coolAfter() + ")";
+        return " (Knowns that named it while it was hot: " + times + ", coolAfter: " + settings.coolAfter() + ")";
     }
 
     private void demandOnlyHeld(String view, Set<String> ids, Instant now) {
@@ -97,7 +97,7 @@ record ExpectedViews(
         ends.forEach((id, end) -> {
             if (expected.containsKey(id) || found.containsKey(id)) {
                 int known = timesKnown.getOrDefault(id, 0);
-                notes.put(id, Values.expiry(end, now) + (known == 0 ? "" : "; Known so far: " + known));
+                notes.put(id, Values.expiry(end, now) + (known == 0 ? "" : "; Knowns since it came: " + known));
             }
         });
         return Holdings.of(name, found, expected).withNotes(notes);

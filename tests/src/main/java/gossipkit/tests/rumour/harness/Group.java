@@ -9,6 +9,7 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.protocol.Roles;
@@ -52,7 +53,9 @@ public final class Group {
             member.judge(step.member(), new Actions(step.actions()));
         } catch (RuleBroken broken) {
             Holdings.offer(() -> member.holdings(step.member()));
-            throw new RuleBroken(broken.clause(), broken.expected(), broken.found() + ", at " + step.member());
+            throw CheckStep.lastCall()
+                    .blame(new RuleBroken(
+                            broken.clause(), broken.expected(), broken.found() + ", at " + step.member()));
         }
     }
 

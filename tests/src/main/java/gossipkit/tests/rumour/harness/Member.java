@@ -163,6 +163,12 @@ public final class Member {
         return lone.ask(text, call);
     }
 
+    /** The failure of a call that was made with {@link #ask}, and has accepted null. */
+    @API(status = API.Status.INTERNAL)
+    public RuleBroken notRefused(String text) {
+        return lone.notRefused(text);
+    }
+
     /**
      * A scene makes a demand of the last call. If it fails, the model names the clause, since it tells more ways to fail
      * apart than a scene does.

@@ -7,6 +7,7 @@ import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
@@ -28,7 +29,9 @@ public final class RumourWords implements TracedRun.Words {
     public Message message(Object message, String sender) {
         List<String> ids = List.copyOf(idsIn(message));
         String kind = message.getClass().getSimpleName();
-        String label = ids.isEmpty() ? kind : kind + " " + Names.of(ids);
+        String label = ids.isEmpty()
+                ? kind
+                : kind + " " + Names.of(ids.stream().map(Contrast::element).toList());
         return new Message(label, label, List.of(), ids, false, false);
     }
 
@@ -41,7 +44,7 @@ public final class RumourWords implements TracedRun.Words {
 
     @Override
     public Optional<Event> told(TraceEvent.Told told) {
-        String rumour = ((Deliver) told.action()).rumour().id();
+        String rumour = Contrast.element(((Deliver) told.action()).rumour().id());
         return Optional.of(new Event.Changed(told.atMillis(), told.member(), rumour, "delivered"));
     }
 }

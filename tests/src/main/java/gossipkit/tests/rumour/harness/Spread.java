@@ -227,7 +227,16 @@ public final class Spread {
 
     /** How often a running member has not delivered a rumour as it was published. */
     public Measurement missingDeliveries() {
-        return measure("%s never delivers an unchanged %s", "Missing deliveries", missing());
+        List<RumourAt> missing = missing();
+        boolean changed = missing.stream().limit(1).anyMatch(this::hasDeliveredId);
+        return measure(
+                changed ? "%s delivers %s only with changes" : "%s never delivers %s", "Missing deliveries", missing);
+    }
+
+    private boolean hasDeliveredId(RumourAt due) {
+        return deliveries.stream()
+                .anyMatch(done -> done.member().equals(due.member())
+                        && done.rumour().id().equals(due.rumour().id()));
     }
 
     public Measurement repeatedDeliveries() {

@@ -9,6 +9,7 @@ import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
@@ -81,7 +82,7 @@ final class WatchedMember implements Rumours {
 
     /** The same without a look at its views. */
     void judgeActions(Actions actions) {
-        calls.get(calls.size() - 1).accept(expected, actions);
+        CheckStep.lastCall().judge(() -> calls.get(calls.size() - 1).accept(expected, actions));
     }
 
     /** What it holds beside what it should. A new model hears all calls: the judging one may have stopped, or be idle. */
@@ -93,7 +94,7 @@ final class WatchedMember implements Rumours {
     void explain(Actions actions, String... rules) {
         ExpectedMember model = modelAfter(calls.size() - 1);
         model.reportTo(Referee.ofRules(rules));
-        calls.get(calls.size() - 1).accept(model, actions);
+        CheckStep.lastCall().judge(() -> calls.get(calls.size() - 1).accept(model, actions));
     }
 
     private ExpectedMember modelAfter(int count) {

@@ -7,9 +7,11 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.TracedRun;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
@@ -42,6 +44,23 @@ public final class SwimWords implements TracedRun.Words {
         String before = change.before().map(MemberState::toString).orElse("unknown");
         return new Event.Changed(
                 change.atMillis(), change.member().value(), change.about().value(), before + " -> " + change.after());
+    }
+
+    @Override
+    public Optional<String> entry(Object entry) {
+        return Optional.of(entry)
+                .filter(Member.class::isInstance)
+                .map(Member.class::cast)
+                .map(member -> claim(member.toUpdate()).words() + unusualAddress(member));
+    }
+
+    private static String unusualAddress(Member member) {
+        return Nodes.name(member.address()).equals(member.id().value()) ? "" : " at " + member.address();
+    }
+
+    @Override
+    public List<String> states() {
+        return Stream.of(MemberState.values()).map(MemberState::name).toList();
     }
 
     @Override

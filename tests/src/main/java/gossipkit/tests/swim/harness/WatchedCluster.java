@@ -104,7 +104,7 @@ final class WatchedCluster {
                     Harm.FALSE_DEATH,
                     removed,
                     "at " + step.atMillis() + " ms, " + step.member() + " " + action + ", but " + removed
-                            + " had not crashed; " + circumstances);
+                            + " was running at that time; " + circumstances);
         }
     }
 

@@ -6,6 +6,7 @@ import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.SoloMember;
@@ -179,7 +180,7 @@ final class WatchedMember {
             }
             firedTimers.add(timer.name());
             int task = model.mayEndSuspicion(member.clock()) ? Tasks.DEATH : Tasks.SUSPICION;
-            judge(fire(timer.name(), task), call -> model.timer(timer.name(), call, false));
+            judgeLastCall(fire(timer.name(), task), call -> model.timer(timer.name(), call, false));
         });
         judgeDeadlines();
     }
@@ -192,9 +193,13 @@ final class WatchedMember {
 
     /** Judges a call, and runs the timers that it has scheduled without a delay. */
     private Actions finishCall(Actions actions, Consumer<Call> judgement) {
-        judge(actions, judgement);
+        judgeLastCall(actions, judgement);
         passUntil(member.now());
         return actions;
+    }
+
+    private void judgeLastCall(Actions actions, Consumer<Call> judgement) {
+        CheckStep.lastCall().judge(() -> judge(actions, judgement));
     }
 
     private void judge(Actions actions, Consumer<Call> judgement) {

@@ -39,6 +39,8 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
     private final ProcessState[] processes;
     private final Pauses pauses = new Pauses();
 
+    private boolean isBootstrapping;
+
     private final Hops hops;
     private final byte[][] beliefs;
     // Of members that take part only.
@@ -130,11 +132,18 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
         if (event instanceof TraceEvent.Sent sent) {
             hops.send(sent.number(), numberOf(sent.from()));
             change(sent.atMillis(), numberOf(sent.from()), ProcessState.OUTSIDE::equals, ProcessState.RUNNING);
+            // A seed joins nobody: it is a member as soon as another one asks it.
+            sent.to()
+                    .filter(seed -> isBootstrapping)
+                    .ifPresent(seed -> change(
+                            sent.atMillis(), numberOf(seed), ProcessState.OUTSIDE::equals, ProcessState.RUNNING));
         } else if (event instanceof TraceEvent.Arrived arrived) {
+            isBootstrapping = false;
             hops.arrive(arrived.number());
         } else if (event instanceof TraceEvent.Lost lost) {
             hops.lose(lost.number());
         } else if (event instanceof TraceEvent.Called called) {
+            isBootstrapping = called.call().contains("bootstrap(");
             hops.call();
             if (called.isLeave()) {
                 change(called.atMillis(), numberOf(called.member()), state -> true, ProcessState.LEFT);

@@ -2,7 +2,7 @@ package gossipkit.tests.swim.simulation;
 
 /** What is true of a member's process, whatever others believe. The page's scripts know these by their order. */
 public enum ProcessState {
-    /** It has sent nothing yet since it started: nobody can know of it. */
+    /** Since it started, it has sent nothing, and nobody has asked it as a seed. */
     OUTSIDE,
     /** It takes part. */
     RUNNING,

@@ -15,7 +15,7 @@ class Charts {
     byId("curves").querySelector("figcaption").append(
       ...run.picture.curves.map((curve, i) =>
         element("span", {
-          children: [element("i", { className: colourOf(curve), text: curve.title }), " ", element("b", { className: "number", id: `curve-${i}-now` })],
+          children: [element("i", { className: colourOf(curve), children: [sampleOf(curve), " " + curve.title] }), " ", element("b", { className: "number", id: `curve-${i}-now` })],
         })),
     );
     this.redraw();
@@ -56,19 +56,20 @@ class Charts {
     this.drawMarks();
     this.drawLines("right", 1, [[this.share, colours.good, true]]);
     const most = Math.max(1, ...this.curves.flat());
-    this.drawLines("curve", most, this.curves.map((values, i) => [values, colours[colourOf(this.run.picture.curves[i])], i > 0]).reverse());
+    const { curves } = this.run.picture;
+    this.drawLines("curve", most, this.curves.map((values, i) => [values, colours[colourOf(curves[i])], i > 0, curves[i]]).reverse());
     this.drawBars();
   }
 
   drawLines(id, most, lines) {
     const { pen, width, height } = fitted(document.getElementById(id));
     const step = this.x(this.sampleMillis) * width;
-    for (const [values, colour, filled] of lines) {
+    for (const [values, colour, filled, look] of lines) {
       pen.beginPath();
       values.forEach((value, i) => pen.lineTo(i * step, height - 1.5 - ((value ?? 0) / most) * (height - 3)));
       pen.strokeStyle = colour;
       pen.lineWidth = 2;
-      pen.stroke();
+      strokeAs(pen, look);
       if (!filled) continue;
       pen.lineTo(width, height);
       pen.lineTo(0, height);
@@ -84,7 +85,9 @@ class Charts {
     const { sent, lost } = this;
     const most = Math.max(1, ...sent);
     const step = this.x(this.barMillis) * width;
-    for (const [values, colour] of [[sent, colours.probe], [lost, colours.lost]]) {
+    // Pale bars for all messages, so that the lost ones stand out without colours too.
+    for (const [values, colour, alpha] of [[sent, colours.probe, 0.35], [lost, colours.lost, 1]]) {
+      pen.globalAlpha = alpha;
       pen.fillStyle = colour;
       values.forEach((value, i) => {
         const tall = (value / most) * height;

@@ -2,6 +2,7 @@
 // Buttons, keys, and the time line.
 
 const run = readRun();
+varyLooks(run);
 readColours(run.picture);
 showLegends(run.picture, run.tallies);
 const film = new Film(run);

@@ -49,7 +49,7 @@ function drawMessages(ring, { time, from, fade, still }) {
     if (sight.moving && !still) put(heads, kind, curve.end);
     if (sight.lost && mine) put(crosses, step, curve.end);
   }
-  drawCurves(ring.pen, curves, from !== NOBODY);
+  drawCurves(ring.pen, ring.run.picture.messages, curves, from !== NOBODY);
   drawHeads(ring.pen, heads);
   drawCrosses(ring.pen, crosses);
 }
@@ -69,7 +69,7 @@ function curveOf(ring, from, to, reach) {
   return { start: a, bend, end: onCurve(a, c, b, reach) };
 }
 
-function drawCurves(pen, curves, chosen) {
+function drawCurves(pen, looks, curves, chosen) {
   for (const [key, group] of curves) {
     const kind = key % FAMILIES_AND_OTHERS;
     const strength = Math.floor(key / FAMILIES_AND_OTHERS) / FADE_STEPS;
@@ -81,7 +81,7 @@ function drawCurves(pen, curves, chosen) {
     pen.globalAlpha = strength * (kind === OTHERS ? 0.18 : 0.8);
     pen.lineWidth = chosen && kind !== OTHERS ? 2.5 : group.length > 60 ? 1 : 1.5;
     pen.strokeStyle = colours.families[kind] ?? colours.soft;
-    pen.stroke();
+    strokeAs(pen, looks[kind]);
   }
   pen.globalAlpha = 1;
 }

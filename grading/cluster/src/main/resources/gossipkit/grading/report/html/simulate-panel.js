@@ -89,9 +89,12 @@ const inOrder = (looks) => [...looks.keys()].slice(1).concat(looks.length ? [0] 
 
 function legend(id, looks) {
   byId(id).replaceChildren(
-    ...looks.map(({ sign: [colour, sign], text }) => element("li", { children: [element("b", { className: colour, text: sign }), " " + text] })),
+    ...looks.map(({ sign, text }) => element("li", { children: [signElement(sign), " " + text] })),
   );
 }
+
+// A sign is a colour with a character, or a sample of a line.
+const signElement = (sign) => (Array.isArray(sign) ? element("b", { className: sign[0], text: sign[1] }) : sign);
 
 function showLegends({ members, links, messages, right }, tallies) {
   const signOf = (look) => ({ sign: [colourOf(look), characterOf(look)], text: look.word });
@@ -99,25 +102,25 @@ function showLegends({ members, links, messages, right }, tallies) {
   const lines = links.filter((look, link) => link > 0 && isLine(look));
   legend("legend-members", [
     ...inOrder(members).map((look) => signOf(members[look])),
-    ...arcs.map((look) => ({ sign: [colourOf(look), "◠"], text: `how many believe it ${look.word}` })),
-    ...lines.map(signOf),
-    ...tallies.map((tally) => ({ sign: tallySign(tally), text: tally.word })),
+    ...arcs.map((look) => ({ sign: arcSampleOf(look), text: `how many believe it ${look.word}` })),
+    ...lines.map((look) => ({ sign: sampleOf(look), text: look.word })),
+    ...tallies.map((tally) => ({ sign: arcSampleOf(tally), text: tally.word })),
   ]);
   legend("legend-view", [
     ...inOrder(links).map((link) => signOf(links[link])),
     ...(right.length ? [{ sign: ["", "!"], text: "wrong" }] : []),
   ]);
   legend("legend-messages", [
-    ...messages.map((look) => ({ sign: [colourOf(look), "━"], text: look.kinds.join(", ") })),
+    ...messages.map((look) => ({ sign: sampleOf(look), text: look.kinds.join(", ") })),
     { sign: ["lost", "×"], text: "lost" },
     { sign: ["cut", "◔"], text: "partition" },
   ]);
   byId("legend-messages").lastChild.id = "cut-off";
 }
 
-function rowOf({ sign: [colour, sign], label, count, names }) {
+function rowOf({ sign, label, count, names }) {
   return [
-    element("dt", { children: [element("b", { className: colour, text: sign }), " " + label] }),
+    element("dt", { children: [signElement(sign), " " + label] }),
     element("dd", { children: [element("strong", { className: "number", text: count }), " ", element("span", { className: "quoted soft", text: names })] }),
   ];
 }

@@ -111,7 +111,7 @@ class Ring {
       pen.globalAlpha = faint ? 0.15 : group.length > 400 ? 0.3 : 0.6;
       pen.lineWidth = faint || group.length > 200 ? 1 : group.length > 60 ? 1.5 : 2.5;
       pen.strokeStyle = colours[colourOf(links[key % links.length])];
-      pen.stroke();
+      strokeAs(pen, links[key % links.length]);
     }
     pen.globalAlpha = 1;
   }
@@ -153,20 +153,21 @@ class Ring {
     this.run.picture.links.forEach((look, link) => {
       if (look.drawn !== "ARC" || others === 0) return;
       const share = cluster.holders(member, link) / others;
-      if (share > 0) this.drawArc(member, start, start + share, colours[colourOf(look)]);
+      if (share > 0) this.drawArc(member, start, start + share, look);
       start += share;
     });
   }
 
-  drawArc(member, start, end, colour) {
+  drawArc(member, start, end, look) {
     const { pen } = this;
     const { x, y } = this.places[member];
     const width = Math.max(2, Math.min(5, this.dot * 0.4));
     pen.beginPath();
     pen.arc(x, y, this.dot + 1.5 + width / 2, TOP + FULL * start, TOP + FULL * Math.min(1, end));
-    pen.lineWidth = width;
-    pen.strokeStyle = colour;
-    pen.stroke();
+    // A short arc has no room for a dash, so a dashed one is thinner too.
+    pen.lineWidth = look.variant ? width / 2 : width;
+    pen.strokeStyle = colours[colourOf(look)];
+    strokeAs(pen, look);
   }
 
   drawHalo(x, y) {

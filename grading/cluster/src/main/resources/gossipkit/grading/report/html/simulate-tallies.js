@@ -6,7 +6,6 @@ const TALLY_WORDS_MEMBERS_MAX = 8;
 // Room for the halo of a chosen member.
 const TALLY_DISTANCE = 7;
 
-const tallySign = (tally) => [colourOf(tally), "◠"];
 const circleWidth = (ring) => Math.max(2, Math.min(7, ring.dot * 0.3));
 
 // How far the arcs reach beyond a member.
@@ -16,7 +15,7 @@ function talliesWidth(ring) {
 }
 
 function tallyRows(cluster, member) {
-  return cluster.talliesOf(member).map((tally) => ({ sign: tallySign(tally), label: tally.word, count: tally.count, names: "" }));
+  return cluster.talliesOf(member).map((tally) => ({ sign: arcSampleOf(tally), label: tally.word, count: tally.count, names: "" }));
 }
 
 function drawTallies(ring, member, tallies) {
@@ -31,7 +30,7 @@ function drawTallies(ring, member, tallies) {
     pen.arc(x, y, ring.dot + TALLY_DISTANCE + (width + 1) * (tally.circle + 0.5), TOP + FULL * start, TOP + FULL * used[tally.circle]);
     pen.lineWidth = width;
     pen.strokeStyle = colours[colourOf(tally)];
-    pen.stroke();
+    strokeAs(pen, tally);
   }
   if (tallies.length && run.size <= TALLY_WORDS_MEMBERS_MAX) writeTallies(ring, member, tallies);
 }

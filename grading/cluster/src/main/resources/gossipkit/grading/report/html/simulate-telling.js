@@ -3,6 +3,7 @@
 
 const LINES_MAX = 30;
 const CLAIMS_SHOWN = 6;
+const SENDERS_SHOWN = 4;
 
 const seconds = (time) => (Math.floor(time) / 1000).toFixed(3) + " s";
 
@@ -27,15 +28,15 @@ class Telling {
   }
 
   at(time) {
-    const { messages, looks, marks, markTimes } = this.run;
+    const { messages, marks, markTimes } = this.run;
     const over = placesOf(messages.fateTimes, time).map((i) => messages.fateOrder[i]);
     // As a member does it: it takes a message, changes what it holds, and sends.
     const lines = [
       ...placesOf(markTimes, time).map((i) => marks[i].text),
-      ...placesOf(looks.at, time).map((i) => `${this.name(looks.cells[i])}: ${this.run.picture.members[looks.after[i]].word}`),
+      ...this.looks(time),
       ...over.filter((i) => messages.fate[i] === ARRIVED).map((i) => this.fate(i)),
       ...this.links(time),
-      ...placesOf(messages.sentAt, time).map((i) => this.sent(i)),
+      ...this.sends(time),
       ...over.filter((i) => messages.fate[i] > UNDER_WAY).map((i) => this.fate(i)),
     ];
     const more = lines.length - LINES_MAX;
@@ -44,6 +45,18 @@ class Telling {
 
   name(member) {
     return member === NOBODY ? "an unknown address" : this.run.names[member];
+  }
+
+  // Members that become the same share a line.
+  looks(time) {
+    const { at, cells, after } = this.run.looks;
+    const groups = new Map();
+    for (const i of placesOf(at, time)) put(groups, after[i], cells[i]);
+    return [...groups].map(([look, members]) => `${this.names(members)}: ${this.run.picture.members[look].word}`);
+  }
+
+  names(members) {
+    return namesOf(this.run.names, [...new Set(members)].sort((one, other) => one - other));
   }
 
   // Where one member stands anew to several, it is one line.
@@ -55,7 +68,18 @@ class Telling {
       const key = `${this.name(Math.floor(cells[i] / this.run.size))} ${this.run.picture.links[after[i]].verb} `;
       put(groups, key, cells[i] % this.run.size);
     }
-    return [...groups].map(([key, members]) => key + namesOf(this.run.names, members.sort((one, other) => one - other)));
+    return [...groups].map(([key, members]) => key + this.names(members));
+  }
+
+  // Many members that send the same kind of message to one receiver, as all joiners do, share a line.
+  sends(time) {
+    const { sentAt, labels, label, from, to } = this.run.messages;
+    const groups = new Map();
+    for (const i of placesOf(sentAt, time)) put(groups, `${labels[label[i]]} to ${this.name(to[i])}`, i);
+    return [...groups].flatMap(([what, all]) => {
+      const senders = all.map((i) => from[i]);
+      return new Set(senders).size > SENDERS_SHOWN ? `${this.names(senders)} send ${what}` : all.map((i) => this.sent(i));
+    });
   }
 
   sent(i) {

@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param topic the keys of the state or deliveries that the lanes show; empty if they show all keys
  * @param end when the check stopped the run
- * @param legend the texts of the latest beliefs. Any other belief is drawn as {@link Span#OTHER}
+ * @param legend the texts of the latest beliefs, in the order of time. Any other belief is drawn as {@link Span#OTHER}
+ * @param states the lab's states, with which those texts begin; empty if it has none, and letters stand for the texts
  * @param faults what was done to the members and the network, oldest first
  * @param leftOut counts of what is not drawn
  */
@@ -20,11 +21,22 @@ public record BeliefChart(
         long end,
         List<Lane> lanes,
         List<String> legend,
+        List<String> states,
         List<Fault> faults,
         List<String> leftOut) {
 
+    /** A cached grade may lack the states. */
+    public BeliefChart {
+        states = states == null ? List.of() : states;
+    }
+
     /** One member. Each span lasts until the next. */
-    public record Lane(String member, List<Span> spans) {}
+    public record Lane(String member, List<Span> spans) {
+
+        public int lastBelief() {
+            return spans.get(spans.size() - 1).belief();
+        }
+    }
 
     /** @param belief its place in the legend, or {@link #OTHER} or {@link #DOWN} */
     public record Span(long from, int belief) {
@@ -44,17 +56,44 @@ public record BeliefChart(
      *
      * @param about the member that the failure is about
      */
-    public static Optional<BeliefChart> of(Story story, List<RecordedCall> calls, Optional<String> about) {
-        return new BeliefReader(story, calls).read(about);
+    public static Optional<BeliefChart> of(
+            Story story, List<RecordedCall> calls, Optional<String> about, List<String> states) {
+        return new BeliefReader(story, calls, states).read(about);
     }
 
-    /** The letter of a belief, for readers who cannot tell the colours apart. */
-    public static String sign(int belief) {
+    /** What is written into the bar of a belief. */
+    public String label(int belief) {
         return switch (belief) {
-            case Span.DOWN -> "#";
-            case Span.OTHER -> "";
-            default -> Character.toString('A' + belief);
+            case Span.DOWN -> "crashed";
+            case Span.OTHER -> "?";
+            default -> states.isEmpty() ? Character.toString('A' + belief) : legend.get(belief);
         };
+    }
+
+    /** The style class of a belief's bar. */
+    public String css(int belief) {
+        if (belief < 0 || states.isEmpty()) {
+            return "belief" + belief;
+        }
+        return states.stream()
+                .filter(legend.get(belief)::startsWith)
+                .findFirst()
+                .map(state -> "state" + states.indexOf(state))
+                .orElse("unheard");
+    }
+
+    /** Whether any bar has that style class. The key explains only those. */
+    public boolean shows(String css) {
+        return lanes.stream()
+                .flatMap(lane -> lane.spans().stream())
+                .anyMatch(span -> css(span.belief()).equals(css));
+    }
+
+    /** Where the span with that index ends, in percent from the right. */
+    public double percentAfter(Lane lane, int index) {
+        return index + 1 == lane.spans().size()
+                ? 0
+                : percent(start + end - lane.spans().get(index + 1).from());
     }
 
     /** Where an instant is between start and end, in percent. */

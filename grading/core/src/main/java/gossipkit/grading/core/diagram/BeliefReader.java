@@ -10,6 +10,7 @@ import gossipkit.tests.story.Names;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +28,14 @@ import java.util.stream.Stream;
 final class BeliefReader {
 
     private static final int LANES_MAX = 16;
-    private static final int LEGEND_MAX = 8;
+    private static final int LETTERS_MAX = 8;
+    private static final int STATE_TEXTS_MAX = 200;
     private static final int FAULTS_MAX = 12;
     private static final int TOPICS_MAX = 3;
     private static final int CHARS_MAX = 300;
 
     private final Story story;
+    private final List<String> states;
     private final List<Change> changes = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
 
@@ -42,8 +45,9 @@ final class BeliefReader {
     /** @param beliefs empty if they are not known */
     private record Change(long at, String member, Optional<Map<String, String>> beliefs, boolean down) {}
 
-    BeliefReader(Story story, List<RecordedCall> recorded) {
+    BeliefReader(Story story, List<RecordedCall> recorded, List<String> states) {
         this.story = story;
+        this.states = states;
         Map<Integer, StoryCallMatcher.Call> calls = StoryCallMatcher.of(story, recorded);
         Set<String> membersAndKeys = new HashSet<>();
         for (StoryCallMatcher.Call call : calls.values()) {
@@ -114,7 +118,7 @@ final class BeliefReader {
         if (latest.isEmpty()) {
             return Optional.empty();
         }
-        List<String> topics = topics(about);
+        List<String> topics = states.isEmpty() ? topics(about) : oneTopic(about);
         List<String> legend = legend(topics);
         List<String> members = changes.stream()
                 .map(Change::member)
@@ -144,6 +148,7 @@ final class BeliefReader {
                 end,
                 lanes,
                 legend.stream().map(BeliefReader::safe).toList(),
+                topics.isEmpty() ? List.of() : states,
                 List.copyOf(faults.subList(faultsLeftOut, faults.size())),
                 leftOut));
     }
@@ -171,14 +176,36 @@ final class BeliefReader {
                         .toList());
     }
 
-    /** The beliefs at the end, then the latest of the others. */
+    /** A bar has one state, so it is about one key. If the members agree at the end, that is the most changed one. */
+    private List<String> oneTopic(Optional<String> about) {
+        Map<String, Set<String>> textsByKey = new TreeMap<>(Names.BY_NAME);
+        changes.stream()
+                .flatMap(change -> change.beliefs().stream())
+                .forEach(beliefs -> beliefs.forEach((key, text) -> textsByKey
+                        .computeIfAbsent(key, first -> new HashSet<>())
+                        .add(text)));
+        Optional<String> mostChanged = textsByKey.keySet().stream()
+                .max(Comparator.comparingInt(key -> textsByKey.get(key).size()));
+        return about
+                .filter(textsByKey::containsKey)
+                .or(() -> topics(about).stream().findFirst())
+                .or(() -> mostChanged)
+                .stream()
+                .toList();
+    }
+
+    /** The beliefs at the end and the latest of the others, in the order in which they first appear. */
     private List<String> legend(List<String> topics) {
-        List<Change> newestFirst = new ArrayList<>(changes);
-        Collections.reverse(newestFirst);
-        return Stream.concat(latest.values().stream(), newestFirst.stream().flatMap(one -> one.beliefs().stream()))
+        List<String> oldestFirst = changes.stream()
+                .flatMap(change -> change.beliefs().stream())
                 .map(beliefs -> text(beliefs, topics))
+                .toList();
+        List<String> newestFirst = new ArrayList<>(oldestFirst);
+        Collections.reverse(newestFirst);
+        return Stream.concat(latest.values().stream().map(beliefs -> text(beliefs, topics)), newestFirst.stream())
                 .distinct()
-                .limit(LEGEND_MAX)
+                .limit(states.isEmpty() ? LETTERS_MAX : STATE_TEXTS_MAX)
+                .sorted(Comparator.comparingInt(oldestFirst::indexOf))
                 .toList();
     }
 
@@ -196,7 +223,11 @@ final class BeliefReader {
         return new Lane(safe(member), spans);
     }
 
-    private static String text(Map<String, String> beliefs, List<String> topics) {
+    private String text(Map<String, String> beliefs, List<String> topics) {
+        if (!states.isEmpty() && !topics.isEmpty()) {
+            String entry = beliefs.get(topics.get(0));
+            return entry == null ? "not in its view" : entry.split(" ", 2)[0];
+        }
         Stream<String> names = topics.isEmpty() ? beliefs.keySet().stream().sorted(Names.BY_NAME) : topics.stream();
         String text = names.map(name -> name + ": " + beliefs.getOrDefault(name, "nothing"))
                 .collect(Collectors.joining("; "));

@@ -95,13 +95,21 @@ public record Diagram(
      * @param about the member whose story it tells, or none if it tells all
      */
     public static Optional<Diagram> of(Story story, Optional<String> about) {
-        return of(story, about, List.of(), List.of());
+        return of(story, about, List.of(), List.of(), 0);
     }
 
-    /** The diagram of a run, with what the subject printed and with its recorded calls. */
+    /**
+     * The diagram of a run, with what the subject printed and with its recorded calls.
+     *
+     * @param firstBlamedCall the calls from this ordinal on are marked as breaking the rule; 0 marks none
+     */
     public static Optional<Diagram> of(
-            Story story, Optional<String> about, List<CallOutput> prints, List<RecordedCall> calls) {
-        return new DiagramReader(story, prints, calls).read(about);
+            Story story,
+            Optional<String> about,
+            List<CallOutput> prints,
+            List<RecordedCall> calls,
+            int firstBlamedCall) {
+        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about);
     }
 
     static String legible(String text) {
@@ -114,7 +122,7 @@ public record Diagram(
     }
 
     /** What was printed just above that row; below the last row, for the number of rows. */
-    List<PrintedLine> printedBefore(int row) {
+    public List<PrintedLine> printedBefore(int row) {
         return printed.stream().filter(line -> line.rowsBefore() == row).toList();
     }
 

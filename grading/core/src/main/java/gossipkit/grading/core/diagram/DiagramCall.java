@@ -14,9 +14,16 @@ import java.util.stream.Stream;
  * @param setBy the number of the call that set the timer which this call handles
  * @param held the member's state after the call, changed entries first; empty if it is unknown
  * @param moreHeld how many entries are left out
+ * @param breaksRule whether it is part of the step that the check blames
  */
 public record DiagramCall(
-        int number, String member, String timers, Optional<Integer> setBy, Optional<List<Entry>> held, int moreHeld) {
+        int number,
+        String member,
+        String timers,
+        Optional<Integer> setBy,
+        Optional<List<Entry>> held,
+        int moreHeld,
+        boolean breaksRule) {
 
     private static final int ENTRIES_MAX = 12;
     private static final String NOTHING = "-";
@@ -24,7 +31,7 @@ public record DiagramCall(
     /** One entry of a member's state. {@code before} is its earlier value, if the call has changed it. */
     public record Entry(String name, String value, Optional<String> before) {}
 
-    static DiagramCall of(StoryCallMatcher.Call call) {
+    static DiagramCall of(StoryCallMatcher.Call call, boolean breaksRule) {
         Optional<List<Entry>> all = call.state().map(DiagramCall::entries);
         return new DiagramCall(
                 call.number(),
@@ -32,7 +39,8 @@ public record DiagramCall(
                 Diagram.legible(call.timers()),
                 call.setBy(),
                 all.map(entries -> entries.stream().limit(ENTRIES_MAX).toList()),
-                Math.max(0, all.map(List::size).orElse(0) - ENTRIES_MAX));
+                Math.max(0, all.map(List::size).orElse(0) - ENTRIES_MAX),
+                breaksRule);
     }
 
     private static List<Entry> entries(RecordedCall.State state) {

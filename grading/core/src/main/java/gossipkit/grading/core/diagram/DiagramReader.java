@@ -25,11 +25,13 @@ final class DiagramReader {
     private final Story story;
     private final List<CallOutput> prints;
     private final List<RecordedCall> calls;
+    private final int firstBlamedCall;
 
-    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls) {
+    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls, int firstBlamedCall) {
         this.story = story;
         this.prints = prints;
         this.calls = calls;
+        this.firstBlamedCall = firstBlamedCall;
     }
 
     Optional<Diagram> read(Optional<String> about) {
@@ -104,7 +106,7 @@ final class DiagramReader {
         return text.isEmpty() ? Stream.empty() : Stream.of(label + text);
     }
 
-    private static DiagramRow row(Row row, int leftOutBefore, List<String> members, UnaryOperator<String> shortened) {
+    private DiagramRow row(Row row, int leftOutBefore, List<String> members, UnaryOperator<String> shortened) {
         return new DiagramRow(
                 leftOutBefore,
                 row.at(),
@@ -114,7 +116,8 @@ final class DiagramReader {
                 columns(row.down(), members),
                 shortened.apply(row.text(members)),
                 row.lastCall(),
-                row.begins().map(DiagramCall::of));
+                row.begins()
+                        .map(call -> DiagramCall.of(call, firstBlamedCall > 0 && call.ordinal() >= firstBlamedCall)));
     }
 
     private static DiagramArrow arrow(Arrow arrow, List<String> members) {

@@ -27,6 +27,11 @@ public final class Drawing {
     private static final int PITCH_MIN = 116;
     private static final int PITCH_MAX = 168;
     private static final int MARGIN = 32;
+    private static final int PAGE_WIDTH = 950;
+
+    /** A phone can still be read if it shrinks a picture of this width to fit. */
+    private static final int PHONE_WIDTH_MAX = 560;
+
     private static final double CHAR_WIDTH = 7.3;
 
     /** Brackets take turns, so that those of overlapping timers can be told apart. */
@@ -99,6 +104,10 @@ public final class Drawing {
         return Harmless.line(row.timers(), LAST_CALL_CHARS_MAX);
     }
 
+    boolean overflows(DiagramRow row) {
+        return textX() + width(Math.max(text(row).length(), timers(row).length())) > PAGE_WIDTH;
+    }
+
     /** A bracket beside a lifeline for each timer, from the row that sets it to the row in which it fires. */
     public List<String> timerPaths() {
         Map<Integer, Integer> rowOfCall = new HashMap<>();
@@ -144,6 +153,11 @@ public final class Drawing {
         return IntStream.range(0, rows.size())
                 .mapToObj(row -> Step.of(this, row))
                 .toList();
+    }
+
+    /** Whether a step is marked as breaking the rule. */
+    public boolean marksStep() {
+        return rows.stream().flatMap(row -> row.call().stream()).anyMatch(DiagramCall::breaksRule);
     }
 
     /** A column for each member. */
@@ -194,6 +208,15 @@ public final class Drawing {
                 .max()
                 .orElse(0);
         return Math.max(textX() + width(textLengthMax), TIME_WIDTH + width(printedLengthMax)) + MARGIN;
+    }
+
+    /** Whether a phone has room for the notes beside the columns. Otherwise it lists them below the picture. */
+    public boolean fitsPhone() {
+        return width() <= PHONE_WIDTH_MAX;
+    }
+
+    public int widthOnPhone() {
+        return fitsPhone() ? width() : textX() + MARGIN;
     }
 
     public int height() {

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * @param text what is said at the right
  * @param timers what is said below that
  * @param call the number of the call that it belongs to, or nothing
+ * @param key {@code [3]} in the first row of that call, unless the time shows its number
+ * @param breaksRule whether the check blames that call
+ * @param overflows whether it is a decisive row whose text is too long for a page
  * @param mark what stands in a column, if anything does
  * @param shafts its message, to each receiver
  * @param label of the message, if there is one
@@ -29,6 +32,9 @@ public record Step(
         String text,
         String timers,
         String call,
+        String key,
+        boolean breaksRule,
+        boolean overflows,
         Optional<Mark> mark,
         List<Shaft> shafts,
         Optional<Label> label) {
@@ -74,16 +80,22 @@ public record Step(
                 .flatMap(sent -> Shaft.of(sent, drawing, number).stream())
                 .map(shaft -> input ? shaft.endingBeforeMark() : shaft)
                 .toList();
-        String call = callOf(diagram.rows(), number);
+        Optional<DiagramCall> call = callOf(diagram.rows(), number);
+        boolean breaksRule = call.filter(DiagramCall::breaksRule).isPresent();
         return new Step(
                 drawing.y(number),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
-                row.arrow().isPresent() || !call.isEmpty() || !drawing.text(row).equals(row.text()),
+                row.arrow().isPresent()
+                        || call.isPresent()
+                        || !drawing.text(row).equals(row.text()),
                 drawing.textX(),
                 drawing.text(row),
                 Drawing.timers(row),
-                call,
+                call.map(one -> Integer.toString(one.number())).orElse(""),
+                diagram.numbered(row, "").strip(),
+                breaksRule,
+                (breaksRule || row.lastCall()) && drawing.overflows(row),
                 row.column()
                         .filter(column -> row.mark() != DiagramRow.LIFE)
                         .map(column -> new Mark(drawing.x(column), row.mark())),
@@ -92,15 +104,13 @@ public record Step(
     }
 
     /** What a call leads to may take further rows, of the same member and instant. */
-    private static String callOf(List<DiagramRow> rows, int number) {
+    private static Optional<DiagramCall> callOf(List<DiagramRow> rows, int number) {
         DiagramRow row = rows.get(number);
         boolean continues = number > 0
                 && (row.mark() == DiagramRow.LIFE || row.mark() == DiagramRow.BELIEF)
                 && rows.get(number - 1).at() == row.at()
                 && rows.get(number - 1).column().equals(row.column());
-        return row.call()
-                .map(call -> Integer.toString(call.number()))
-                .orElseGet(() -> continues ? callOf(rows, number - 1) : "");
+        return row.call().or(() -> continues ? callOf(rows, number - 1) : Optional.empty());
     }
 
     /** On the first piece of the arrow, above the line. */

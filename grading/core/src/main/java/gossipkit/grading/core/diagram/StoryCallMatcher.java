@@ -26,6 +26,7 @@ final class StoryCallMatcher {
     /** A {@link DiagramCall} with raw texts. Only the few calls that are drawn need to be made safe to print. */
     record Call(
             int number,
+            int ordinal,
             String member,
             String timers,
             boolean setsTimer,
@@ -104,6 +105,7 @@ final class StoryCallMatcher {
                 index,
                 new Call(
                         call.number(),
+                        call.ordinal(),
                         member,
                         String.join("; ", timers),
                         !call.timers().isEmpty(),

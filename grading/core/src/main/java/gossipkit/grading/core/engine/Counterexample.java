@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
 import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.state.Chain;
 import net.jqwik.api.stateful.ActionSequence;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Formats a check's arguments for its failure message. Create it before the check runs and may change them. */
 final class Counterexample {
@@ -33,6 +35,8 @@ final class Counterexample {
     /** Adds the arguments to the failure, after the check has run. */
     Diagnosis addTo(Diagnosis found) {
         String arguments = IntStream.range(0, sample.size())
+                // jqwik also passes what it injects, such as its reporter.
+                .filter(index -> AnnotationSupport.isAnnotated(parameters[index], ForAll.class))
                 .mapToObj(index -> parameters[index].getName() + " = "
                         + steps(sample.get(index))
                                 .map(Counterexample::lastSteps)

@@ -111,7 +111,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     private static Diagnosis ofRule(RuleBroken broken) {
         ValueMismatch texts = ValueMismatch.of(Legible.value(broken.expected()), Legible.value(broken.found()))
                 .within(CHARS_MAX, CHARS_MAX);
-        Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
+        Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about())
+                .blaming(broken.firstBlamedCall());
 
         return broken.isSymptom()
                 ? of(Outcome.FAILED, failure.asSymptom(), broken.clause() + " symptom")

@@ -8,6 +8,7 @@ import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.net.Address;
+import gossipkit.tests.TracedRun;
 import gossipkit.tests.protocol.Nodes;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
@@ -82,7 +83,7 @@ final class MemberProbe {
     }
 
     /** The member's entries as texts, by name; empty if the state cannot be read. */
-    Optional<Map<String, String>> read() {
+    Optional<Map<String, String>> read(Optional<TracedRun.Words> words) {
         if (queries.isEmpty() || charsRead > CHARS_IN_ALL_MAX) {
             return Optional.empty();
         }
@@ -90,14 +91,14 @@ final class MemberProbe {
         for (Method query : List.copyOf(queries)) {
             try {
                 state.putAll(GuardedObject.guarded(
-                        () -> entries(query, object.invoke(null, query, null)), query::getName, budget));
+                        () -> entries(query, object.invoke(null, query, null), words), query::getName, budget));
             } catch (GraderFault fault) {
                 throw fault;
             } catch (Throwable unanswered) {
                 // The query may be unwritten or endless, so drop it. After an earlier successful read, report no state
                 // this time: the missing entries would look like a change.
                 queries.remove(query);
-                return read().filter(rest -> !hasAnsweredBefore);
+                return read(words).filter(rest -> !hasAnsweredBefore);
             }
         }
         hasAnsweredBefore = true;
@@ -115,7 +116,7 @@ final class MemberProbe {
     }
 
     /** Splits an answer into named texts. A list of records gives one entry each, named by the record's first field. */
-    private Map<String, String> entries(Method query, Object answer) {
+    private Map<String, String> entries(Method query, Object answer, Optional<TracedRun.Words> words) {
         Map<String, String> entries = new HashMap<>();
         if (isTable(query) && answer instanceof Map<?, ?> map) {
             map.forEach((key, value) -> entries.put(text(key), text(value)));
@@ -125,7 +126,8 @@ final class MemberProbe {
             for (Object row : rows) {
                 Map<String, String> fields = fields(row);
                 String key = fields.remove(fields.keySet().iterator().next());
-                entries.merge(key, joined(fields), (one, other) -> one + "; again: " + other);
+                String text = words.flatMap(lab -> lab.entry(row)).orElseGet(() -> joined(fields));
+                entries.merge(key, text, (one, other) -> one + "; again: " + other);
             }
         } else if (isPlainRecord(answer)) {
             fields(answer).forEach((name, value) -> entries.put(query.getName() + "()." + name, value));

@@ -11,7 +11,9 @@ import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Run;
+import gossipkit.tests.RunState;
 import gossipkit.tests.Subject;
+import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
@@ -72,6 +74,7 @@ public final class RunRecorder implements AutoCloseable {
         }
         calls.made(object);
         callRecorder.constructed();
+        RunState.current().recorded(callRecorder.count(), false);
         takePrinted(object, call);
     }
 
@@ -82,7 +85,8 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     private Optional<RecordedCall.State> readState(MemberProbe probe) {
-        Optional<Map<String, String>> now = callRecorder.count() < firstCallWithState ? Optional.empty() : probe.read();
+        Optional<Map<String, String>> now =
+                callRecorder.count() < firstCallWithState ? Optional.empty() : probe.read(words());
         return Optional.ofNullable(lastStates.put(probe, now.orElse(null)))
                 .flatMap(before -> now.map(after -> new RecordedCall.State(before, after)));
     }
@@ -101,6 +105,7 @@ public final class RunRecorder implements AutoCloseable {
             state = readState(probe);
         }
         callRecorder.add(run(), probe, method, arguments, result, state);
+        RunState.current().recorded(callRecorder.count(), !probe.isQuery(method));
     }
 
     /** Starts a new list of calls for the next try of an ordinary test. */
@@ -122,6 +127,10 @@ public final class RunRecorder implements AutoCloseable {
             }
             prints.add(new Taken(run(), run().bookmark(), object, call, text));
         }
+    }
+
+    private Optional<TracedRun.Words> words() {
+        return run() instanceof TracedRun traced ? Optional.of(traced.words()) : Optional.empty();
     }
 
     private Run run() {

@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
+import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Story;
 import java.util.List;
@@ -86,8 +87,12 @@ public record CheckReport(
     private static Optional<Diagram> diagram(Story run, CheckResult result) {
         Optional<String> about = result.failure().flatMap(Failure::about);
         boolean charted = result.check().isGuarantee() && result.outcome() == Outcome.FAILED;
-        return Diagram.of(run, about, result.prints(), result.calls())
-                .map(diagram -> charted ? diagram.with(BeliefChart.of(run, result.calls(), about)) : diagram);
+        int firstBlamedCall = result.failure().map(Failure::firstBlamedCall).orElse(0);
+        List<String> states = result.run().orElseThrow() instanceof TracedRun traced
+                ? traced.words().states()
+                : List.of();
+        return Diagram.of(run, about, result.prints(), result.calls(), firstBlamedCall)
+                .map(diagram -> charted ? diagram.with(BeliefChart.of(run, result.calls(), about, states)) : diagram);
     }
 
     private static List<Rule> broken(CheckResult result) {

@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
  * @param statement the source of the statement at which a visible test of an imported lab has failed
  * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
  * @param arguments the counterexample of a property, as in {@code fanout = 1, members = 3}
+ * @param firstBlamedCall the ordinal of the first call of the step that broke the rule; 0 if the check does not know it
  */
 // Cached grades of 1.6.0 have this field.
 @JsonIgnoreProperties("omission")
@@ -50,7 +51,8 @@ public record Failure(
         Optional<String> compileError,
         Optional<String> statement,
         Optional<Display> display,
-        Optional<String> arguments) {
+        Optional<String> arguments,
+        int firstBlamedCall) {
 
     /** What was found: in short, and in lines that keep their white space. */
     public record Display(String summary, String lines) {
@@ -133,7 +135,8 @@ public record Failure(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                0);
     }
 
     /** That clause is broken, or that rule. */
@@ -209,6 +212,11 @@ public record Failure(
         return with(copy -> copy.arguments = Optional.of(sample));
     }
 
+    /** This, caused by the calls from that ordinal on. */
+    public Failure blaming(int firstCall) {
+        return with(copy -> copy.firstBlamedCall = firstCall);
+    }
+
     private Failure with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -229,7 +237,8 @@ public record Failure(
                 copy.compileError,
                 copy.statement,
                 copy.display,
-                copy.arguments);
+                copy.arguments,
+                copy.firstBlamedCall);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -247,5 +256,6 @@ public record Failure(
         private Optional<String> statement = statement();
         private Optional<Display> display = display();
         private Optional<String> arguments = arguments();
+        private int firstBlamedCall = firstBlamedCall();
     }
 }

@@ -50,8 +50,8 @@ class RecordedCallsTest {
         holds(9, "a", Map.of("x", "1", "y", "2"));
         events.add(new Event.Changed(9, "a", "y", "1 -> 2"));
 
-        assertThat(chart().legend()).containsExactly("y: 2", "y: 1");
-        assertThat(chart().lanes().get(0).spans()).containsExactly(new Span(0, 1), new Span(9, 0));
+        assertThat(chart().legend()).containsExactly("y: 1", "y: 2");
+        assertThat(chart().lanes().get(0).spans()).containsExactly(new Span(0, 0), new Span(9, 1));
         assertThat(chart().lanes().get(2).spans()).endsWith(new Span(5, Span.DOWN));
         assertThat(chart().faults()).containsExactly(new BeliefChart.Fault(5, "c", "crashed"));
     }
@@ -71,7 +71,55 @@ class RecordedCallsTest {
         events.add(new Event.Noted(2, Optional.of("a"), "restart", true));
         events.add(new Event.Changed(3, "a", "m1", "delivered"));
 
-        assertThat(chart().legend()).containsExactly("m1: delivered, delivered", "m1: delivered");
+        assertThat(chart().legend()).containsExactly("m1: delivered", "m1: delivered, delivered");
+    }
+
+    @Test
+    void aLabWithStatesGetsOneColourForEachStateAndItsOwnWordsInTheBars() {
+        holds(0, "a", Map.of("x", "UP@0", "y", "UP@0"));
+        holds(0, "b", Map.of("x", "UP@0"));
+        for (int version = 1; version <= 12; version++) {
+            holds(version, "a", Map.of("x", "UP@0", "y", "UP@" + version + " at another address"));
+        }
+        holds(20, "a", Map.of("x", "UP@0", "y", "DOWN@12"));
+
+        BeliefChart chart = BeliefChart.of(story(), calls, Optional.empty(), List.of("UP", "DOWN"))
+                .orElseThrow();
+
+        List<Span> spans = chart.lanes().get(0).spans();
+        assertThat(chart.topic()).isEqualTo("y");
+        assertThat(spans)
+                .map(span -> chart.label(span.belief()))
+                .startsWith("UP@0", "UP@1")
+                .endsWith("UP@12", "DOWN@12");
+        assertThat(spans)
+                .map(span -> chart.css(span.belief()))
+                .containsOnly("state0", "state1")
+                .endsWith("state0", "state1");
+        assertThat(chart.label(chart.lanes().get(1).lastBelief())).isEqualTo("not in its view");
+    }
+
+    @Test
+    void membersThatAgreeAtTheEndAreChartedOnTheEntryThatChangedMost() {
+        holds(0, "a", Map.of("x", "UP@0", "y", "UP@0"));
+        holds(5, "a", Map.of("x", "UP@0", "y", "UP@1"));
+
+        assertThat(BeliefChart.of(story(), calls, Optional.empty(), List.of("UP"))
+                        .orElseThrow()
+                        .topic())
+                .isEqualTo("y");
+    }
+
+    @Test
+    void onlyTheCallsThatTheCheckBlamesAreMarked() {
+        fires(0, "a");
+        fires(1, "a");
+        fires(2, "a");
+        Diagram blamed =
+                Diagram.of(story(), Optional.empty(), List.of(), calls, 2).orElseThrow();
+
+        assertThat(new Drawing(blamed).steps()).map(Step::breaksRule).containsExactly(false, true, true);
+        assertThat(new Drawing(diagram()).marksStep()).isFalse();
     }
 
     private void sets(long at, String member, long millis) {
@@ -108,10 +156,10 @@ class RecordedCallsTest {
     }
 
     private Diagram diagram() {
-        return Diagram.of(story(), Optional.empty(), List.of(), calls).orElseThrow();
+        return Diagram.of(story(), Optional.empty(), List.of(), calls, 0).orElseThrow();
     }
 
     private BeliefChart chart() {
-        return BeliefChart.of(story(), calls, Optional.empty()).orElseThrow();
+        return BeliefChart.of(story(), calls, Optional.empty(), List.of()).orElseThrow();
     }
 }

@@ -25,6 +25,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Reporter;
 import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.state.Action;
@@ -70,6 +71,12 @@ class CounterexampleTest {
         @Check(rules = "V1")
         void changesItsArgument(@ForAll @Size(min = 2) List<Integer> numbers) {
             numbers.clear();
+            assertThat(stored("x")).isEmpty();
+        }
+
+        @Property(tries = 20)
+        @Check(rules = "V1")
+        void reports(Reporter before, @ForAll int number, Reporter after) {
             assertThat(stored("x")).isEmpty();
         }
 
@@ -136,6 +143,11 @@ class CounterexampleTest {
     void theShrunkArgumentsAreShownByNameAsTheyWereGenerated() {
         assertThat(message("by-assertj").parts()).contains(new Message.Part("given", "text = \"\", unused = 0"));
         assertThat(message("changes-its-argument").counterexample()).hasValue("numbers = [0, 0]");
+    }
+
+    @Test
+    void whatJqwikInjectsIsNoArgument() {
+        assertThat(message("reports").counterexample()).hasValue("number = 0");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook.marking;
 
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.Feedback;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,7 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
     public Mark ofEarlierCode() {
         List<String> sum = new ArrayList<>(
                 account.isEmpty()
-                        ? List.of("final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"))
+                        ? List.of(Feedback.FINAL_MARK + points + " of 100, " + (passed ? "passed" : "not passed"))
                         : account);
         sum.add("this mark is for your earlier code, which gets more than the code in the report");
         return new Mark(score, points, passed, String.join("; ", sum), List.copyOf(sum), capped);

@@ -43,10 +43,13 @@ final class ClassMarkdown {
                 + Fingerprint.of(report.setting().lab()) + ". The pass mark is "
                 + report.setting().lab().passMark() + ".");
         writeNotices();
+        Spread.of(report.marks().points()).ifPresent(marks -> {
+            section("Final marks of the learners who have one");
+            line(marks.inWords());
+        });
         section("Scores of those with a grade");
-        scores.spread()
-                .ifPresent(spread -> line("Median " + spread.median() + ", quartiles " + spread.lower() + " and "
-                        + spread.upper() + ", mean " + spread.mean() + "."));
+        line("A score counts only the checks of the code, before lateness, caps and adjustments.");
+        scores.spread().map(Spread::inWords).ifPresent(this::line);
         table("verdict", "submissions");
         report.verdicts().forEach(this::row);
         table("score", "submissions");

@@ -7,27 +7,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where scores lie, in points, to two decimals.
+ * Where scores or marks lie, in points, to two decimals.
  *
+ * @param minimum the lowest
  * @param lower the first quartile: between neighbours in proportion, as spreadsheets' QUARTILE.INC
  * @param median the second
  * @param upper the third
+ * @param maximum the highest
  * @param mean their sum by their number
  */
-public record Spread(BigDecimal lower, BigDecimal median, BigDecimal upper, BigDecimal mean) {
+public record Spread(
+        BigDecimal minimum,
+        BigDecimal lower,
+        BigDecimal median,
+        BigDecimal upper,
+        BigDecimal maximum,
+        BigDecimal mean) {
 
     private static final int DECIMALS = 2;
     private static final int QUARTERS = 4;
     private static final BigDecimal TENTHS = BigDecimal.TEN;
 
     /** @param sorted the least first */
-    static Optional<Spread> of(List<Points> sorted) {
+    public static Optional<Spread> of(List<Points> sorted) {
         if (sorted.isEmpty()) {
             return Optional.empty();
         }
         long sum = sorted.stream().mapToLong(Points::tenths).sum();
-        return Optional.of(
-                new Spread(quartile(sorted, 1), quartile(sorted, 2), quartile(sorted, 3), mean(sum, sorted.size())));
+        return Optional.of(new Spread(
+                quartile(sorted, 0),
+                quartile(sorted, 1),
+                quartile(sorted, 2),
+                quartile(sorted, 3),
+                quartile(sorted, QUARTERS),
+                mean(sum, sorted.size())));
+    }
+
+    String inWords() {
+        return "Median " + median + ", quartiles " + lower + " and " + upper + ", minimum " + minimum + ", maximum "
+                + maximum + ", mean " + mean + ".";
     }
 
     private static BigDecimal quartile(List<Points> sorted, int number) {

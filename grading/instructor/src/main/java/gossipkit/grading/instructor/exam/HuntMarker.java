@@ -103,9 +103,12 @@ public record HuntMarker(
                 throw new Ungradable(
                         report.verdict(), mended.name(), report.reason().orElseThrow());
             }
+            boolean hasAllPoints = report.score().equals(Points.of(report.maxScore()));
             return report.failures().stream()
                     .findFirst()
-                    .map(check -> "it gets " + report.score() + ", and fails " + check.id());
+                    .map(check -> hasAllPoints
+                            ? "it fails " + check.id() + "; a hunt demands also the checks that cost no points"
+                            : "it gets " + report.score() + ", and fails " + check.id());
         }
     }
 

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.MarkSheet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,20 @@ class ClassFilesTest {
                         + cell("scores.csv", "upper quartile", 1));
         assertThat(scores.path("lowerQuartile").asDouble()).isEqualTo(Double.parseDouble(html("id=\"lower\">([^<]+)")));
         assertThat(scores.path("upperQuartile").asDouble()).isEqualTo(Double.parseDouble(html("id=\"upper\">([^<]+)")));
+    }
+
+    @Test
+    void theFinalMarksHaveFiguresOfTheirOwn() {
+        List<Points> marks = List.of(new Points(428), Points.of(69), Points.of(100));
+        Map<String, String> marked = CohortReportSchema.SECOND.files(new Classes()
+                .with("alice")
+                .report(new MarkSheet(List.of(), List.of(), Map.of(), "3 learners", marks, MarkSheet.Upload.NONE)));
+
+        assertThat(marked.get("class.html"))
+                .contains("id=\"mark-median\">69.00<", "id=\"mark-minimum\">42.80<", "id=\"mark-maximum\">100.00<")
+                .contains("id=\"median\">100.00<");
+        assertThat(marked.get("class.md"))
+                .contains("Median 69.00, quartiles 55.90 and 84.50, minimum 42.80, maximum 100.00, mean 70.60.");
     }
 
     @Test

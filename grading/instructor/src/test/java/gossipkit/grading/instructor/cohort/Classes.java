@@ -118,7 +118,7 @@ public final class Classes {
                         new Notice(Notice.Kind.ZERO, entry.whyNoGrade())))
                 .toList();
         String total = gathering.entries().size() + " learners";
-        return report(mistakes, new MarkSheet(List.of(), zeros, Map.of(), total, MarkSheet.Upload.NONE));
+        return report(mistakes, new MarkSheet(List.of(), zeros, Map.of(), total, List.of(), MarkSheet.Upload.NONE));
     }
 
     public ClassReport report(MarkSheet marks) {

@@ -40,7 +40,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
     /** What the layout needs to know. */
     public Page page() {
         String title = isGraded() ? report.score() + " of " + report.maxScore() : result();
-        return Page.of(title + " - " + report.subject()).withStyle("report.css", "failure.css");
+        return Page.of(feedback.mark().orElse(title) + " - " + report.subject()).withStyle("report.css", "failure.css");
     }
 
     /** Whether there is a grade. */
@@ -85,6 +85,10 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
             case AT_RISK, IN_PART -> Tone.WARN;
             case BROKEN, NOT_SHOWN -> Tone.BAD;
         };
+    }
+
+    public boolean failsDespitePoints() {
+        return report.hasEnoughPoints() && !Result.isSuccess(report) && !Result.isOfOneTask(report);
     }
 
     /** What prevents the pass apart from the points, a sentence each. */

@@ -3,9 +3,11 @@ package gossipkit.grading.report.owntests;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Writes the report on one learner's tests in all formats. It ends with the lines that explain the final mark. */
@@ -14,6 +16,11 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
     /** The explanation of the final mark, indented. */
     public String account() {
         return String.join("\n", finalMark).indent(2);
+    }
+
+    /** The line with the mark that counts, if that is not just the score. */
+    public Optional<String> headline() {
+        return finalMark.stream().findFirst().filter(line -> line.startsWith(Feedback.FINAL_MARK));
     }
 
     public Page page() {

@@ -1,13 +1,26 @@
 package gossipkit.grading.report.text;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The instructor's paragraphs at the top of a report. The first may state the final mark. */
 public record Feedback(List<String> paragraphs, boolean opensWithMark) {
 
+    /** How the paragraph with the final mark begins. */
+    public static final String FINAL_MARK = "final mark: ";
+
     public Feedback(List<String> paragraphs) {
         this(paragraphs, false);
+    }
+
+    /** The paragraph that states the final mark, if there is one. */
+    public Optional<String> mark() {
+        return paragraphs.stream().findFirst().filter(first -> opensWithMark);
+    }
+
+    public List<String> afterMark() {
+        return paragraphs.stream().skip(opensWithMark ? 1 : 0).toList();
     }
 
     public Feedback and(List<String> more) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.report.text;
 
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -39,8 +40,9 @@ public final class OpenTodos {
         return "    " + todo.getKey() + "  stops " + todo.getValue() + (todo.getValue() == 1 ? " check" : " checks");
     }
 
-    private static String tasksStoppedAt(String todo, GradeReport report) {
+    private static String tasksStoppedAt(String todo, GradeReport report, Predicate<Item> current) {
         List<String> tasks = report.allItems().stream()
+                .filter(task -> current.test(task.item()))
                 .filter(task -> of(task.failures()).containsKey(todo))
                 .map(task -> task.item().task())
                 .toList();
@@ -51,22 +53,43 @@ public final class OpenTodos {
 
     /** The TODOs of a report with a heading, and the task to go on with. Either may be missing. */
     public static String text(GradeReport report, Paint paint) {
-        String todos = list(report, paint);
-        String next = next(report, paint);
+        return text(report, task -> true, paint);
+    }
+
+    /** The same for a report whose other tasks were graded before an edit, so that their TODOs may have gone or moved. */
+    public static String text(GradeReport report, Predicate<Item> current, Paint paint) {
+        String todos = list(report, current, paint);
+        String next = report.diagnosis()
+                .nextTask()
+                .map(ItemReport::item)
+                .filter(current.negate())
+                .map(task -> nextLine(Result.nameOf(task), paint))
+                .orElseGet(() -> next(report, paint));
         return todos + (todos.isEmpty() && !next.isEmpty() ? "\n" : "") + next;
     }
 
     static String list(GradeReport report, Paint paint) {
-        String lines = of(report.allFailures()).entrySet().stream()
-                .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report) + "\n")
+        return list(report, task -> true, paint);
+    }
+
+    private static String list(GradeReport report, Predicate<Item> current, Paint paint) {
+        List<CheckReport> failures = report.allFailures().stream()
+                .filter(check -> current.test(report.taskOf(check)))
+                .toList();
+        boolean isWhole = report.allItems().stream().map(ItemReport::item).allMatch(current);
+        String scope = isWhole ? "the checks stop" : "the checks stop that have run since this save";
+        String lines = of(failures).entrySet().stream()
+                .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report, current) + "\n")
                 .collect(Collectors.joining());
-        return lines.isEmpty() ? "" : "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + lines;
+        return lines.isEmpty() ? "" : "\n  " + paint.strong("Not written yet") + ": where " + scope + "\n" + lines;
     }
 
     static String next(GradeReport report, Paint paint) {
-        return Result.next(report)
-                .map(task -> "  Next: " + paint.strong(task) + "\n")
-                .orElse("");
+        return Result.next(report).map(task -> nextLine(task, paint)).orElse("");
+    }
+
+    private static String nextLine(String task, Paint paint) {
+        return "  Next: " + paint.strong(task) + "\n";
     }
 
     /** The first of the chosen TODOs at which a check of that task stops. */

@@ -67,7 +67,7 @@ public final class Result {
                 .toList();
         return broken.stream()
                 .findFirst()
-                .map(first -> (broken.size() == 1 ? "Broken" : "First broken") + " guarantee: " + first);
+                .map(first -> (broken.size() == 1 ? "Broken" : "First broken") + " guarantee: \"" + first + "\"");
     }
 
     /** Counts the broken rules that cost nothing, if there are any. */
