@@ -2,10 +2,7 @@ package gossipkit.sim;
 
 import java.util.Comparator;
 
-/**
- * Something that happens at an instant of virtual time. It is itself the link of the list that {@link EventQueue} keeps
- * it in: a queue of a million events then costs no further objects. So it is in at most one queue at a time.
- */
+/** Something that happens at an instant of virtual time. */
 abstract class Event {
 
     static final Comparator<Event> BY_TIME =
@@ -13,9 +10,6 @@ abstract class Event {
 
     private long atMillis;
     private long order;
-
-    /** The next event of the same millisecond; for {@link EventQueue} only. */
-    Event next;
 
     /** Makes it happen. The clock already shows {@link #atMillis}.
      *

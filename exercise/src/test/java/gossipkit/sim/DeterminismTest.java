@@ -57,18 +57,6 @@ class DeterminismTest {
     }
 
     @Test
-    void the_size_of_the_ring_is_no_part_of_the_run() {
-        SwimAdapter adapter = SwimAdapter.of(PingPongProtocol::new, Simulation.configOf(rough(1)));
-        Simulation simulation = new Simulation(adapter, rough(1), List.of(), EventQueue.withoutRing());
-        Simulation usual = new Simulation(PingPongProtocol::new, rough(1), List.of());
-        for (Simulation one : List.of(simulation, usual)) {
-            one.joinAll();
-            one.runFor(SECOND.multipliedBy(10));
-        }
-        assertThat(simulation.trace().events()).isEqualTo(usual.trace().events());
-    }
-
-    @Test
     void ties_are_first_in_first_out() {
         assertThat(orderOfTies(SimulationSettings.of(1, 1))).containsExactlyElementsOf(inOrder());
     }
