@@ -169,6 +169,11 @@ public record KitFolder(Path root) {
         return rootOf(lab).resolve("mutants/variants/" + lab);
     }
 
+    /** Correct solutions in the styles of students, a folder each. Only a checkout has them, and not for every lab. */
+    public Path correctSolutions(Lab lab) {
+        return rootOf(lab).resolve("grading/src/test/resources/correct/" + lab);
+    }
+
     /** Implementations that take no effort, a folder each, the emptiest first; a learners' kit has none. */
     public Path trivial(Lab lab) {
         return rootOf(lab).resolve("mutants/trivial/" + lab);

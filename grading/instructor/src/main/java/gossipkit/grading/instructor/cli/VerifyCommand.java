@@ -41,7 +41,8 @@ final class VerifyCommand extends Subcommand {
     @Option(
             names = "--quick",
             description =
-                    "Check only the references, starters, classic mistakes and the sandbox. This takes under a minute.")
+                    "Check only the references, starters, classic mistakes and the sandbox, but no other correct solution."
++ " This takes under a minute.")
     private boolean quick;
 
     @Mixin

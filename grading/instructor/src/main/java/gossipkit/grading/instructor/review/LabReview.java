@@ -65,6 +65,10 @@ public final class LabReview {
             return reportUngradable();
         }
         verification(checks.get(), seeds).runQuickly(this::report, progress);
+        CorrectSolutionsReview solutions = new CorrectSolutionsReview(equipment.subjects(), lab);
+        if (solutions.hasSolutions()) {
+            report(solutions.skipped());
+        }
         return passed;
     }
 

@@ -117,6 +117,10 @@ public final class Verification {
         if (!Samples.folders(subjects.kit().variants(lab)).isEmpty()) {
             all.add(() -> soak.variants(doing));
         }
+        CorrectSolutionsReview solutions = new CorrectSolutionsReview(subjects, lab);
+        if (solutions.hasSolutions()) {
+            all.add(() -> solutions.review(outcomes, SEED, doing));
+        }
         return all;
     }
 

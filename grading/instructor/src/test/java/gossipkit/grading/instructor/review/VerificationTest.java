@@ -1,5 +1,10 @@
 package gossipkit.grading.instructor.review;
 
+import net.jqwik.api.Example;
+import gossipkit.versions.Register;
+import gossipkit.tests.Subject;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
@@ -62,6 +67,29 @@ class VerificationTest {
         assertThat(verification.trivialSubjects()).matches(Finding::kept);
     }
 
+    /** A rule that the correct solutions do not know. */
+    @Checks("compare")
+    public static class NewRuleChecks {
+
+        @Example
+        @Check(rules = "V1")
+        void aNewRegisterHasAValue() {
+            assertThat(Subject.make(Register.class, "a").read().values()).isNotEmpty();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aNewRuleNamesEachCorrectSolutionThatItBreaks() {
+        Lab lab = Labs.of("versions");
+        Grader grader = new Grader(new CheckCatalogue(lab, List.of(NewRuleChecks.class), List.of()), SuiteSettings.outcomesOnly());
+
+        Finding finding = new CorrectSolutionsReview(new Subjects(), lab).review(grader, 1, what -> {});
+
+        assertThat(finding.kept()).isFalse();
+        assertThat(finding.flaws()).hasSize(10).allMatch(flaw -> flaw.text().contains("compare.a-new-register-has-a-value FAILED"));
+    }
+
     @Test
     @Tag("long")
     void theQuickFormExaminesReferenceStarterAndClassicMistakes() {
@@ -70,6 +98,7 @@ class VerificationTest {
                         "100.0 with 1 seed:",
                         "the starter gets 0.0",
                         "classic mistake is killed by the task that it declares: ",
+                        "--quick does not grade the 7 correct solutions in grading/src/test/resources/correct/rumour",
                         "submissions run");
     }
 
