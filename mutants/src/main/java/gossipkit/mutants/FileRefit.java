@@ -26,7 +26,9 @@ final class FileRefit {
         for (int number = 1; number <= patch.hunks().size(); number++) {
             Hunk hunk = patch.hunks().get(number - 1);
             try {
-                put(hunk, placeChanges(hunk));
+                // git takes a hunk without trailing context to end the file, which may have grown.
+                boolean isLast = number == patch.hunks().size();
+                put(hunk.leading(), Math.max(hunk.trailing(), isLast ? 1 : 0), placeChanges(hunk));
             } catch (BrokenMutant e) {
                 misfits.add("hunk " + number + " of " + patch.file() + " " + e.getMessage());
             }
@@ -101,9 +103,11 @@ final class FileRefit {
     }
 
     /** Takes as much context from the file as the hunk had, or more if that would fit in two places. */
-    private void put(Hunk hunk, TreeMap<Integer, Hunk> changes) {
-        int first = Math.max(0, changes.firstKey() - hunk.leading());
-        int end = Math.min(file.size(), endOf(changes) + hunk.trailing());
+    private void put(int leading, int trailing, TreeMap<Integer, Hunk> changes) {
+        int first = Math.max(0, changes.firstKey() - leading);
+        // What follows the last line break is no line.
+        int lineCount = file.size() - (file.get(file.size() - 1).isEmpty() ? 1 : 0);
+        int end = Math.max(endOf(changes), Math.min(lineCount, endOf(changes) + trailing));
         while (occursTwice(file.subList(first, end))) {
             first = Math.max(0, first - 1);
             end = Math.min(file.size(), end + 1);

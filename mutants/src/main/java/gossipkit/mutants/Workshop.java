@@ -29,6 +29,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
     static final String HEADER = "header.txt";
 
     private static final Pattern ID = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
+    private static final Pattern MOVABLE_HUNK = Pattern.compile("(?m)^@@ -(?![01],)\\d+,(\\d+) \\+\\d+,(\\d+) @@.*");
 
     /**
      * Whether that mutant is being written.
@@ -97,7 +98,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         }
     }
 
-    /** Lays all diffs onto today's reference, and writes those anew whose numbers or context have changed. */
+    /** Lays all diffs onto today's reference, and rewrites those that the kit or {@code git apply} cannot apply. */
     Refreshed refresh() throws IOException {
         SortedMap<String, String> reference = Sources.read(solution);
         Refreshed result = new Refreshed(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
@@ -114,7 +115,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
             String text = new Refit(old, reference).checkedText();
             // The catalogue also demands a header and few hunks.
             MutantDiff.parse(id, text);
-            if (text.equals(old)) {
+            if (text.equals(old) || onlyMoved(old, text)) {
                 result.same().add(id);
             } else {
                 Sources.replace(diff(id), text);
@@ -123,6 +124,15 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         } catch (BrokenMutant e) {
             result.stuck().put(id, e.getMessage());
         }
+    }
+
+    /** The kit and git both search for a hunk's lines, but git expects a hunk that begins at line 1 only there. */
+    private static boolean onlyMoved(String old, String refitted) {
+        return withoutPlaces(old).equals(withoutPlaces(refitted));
+    }
+
+    private static String withoutPlaces(String diff) {
+        return MOVABLE_HUNK.matcher(diff).replaceAll("@@ $1 $2");
     }
 
     private Path folder(String id) {

@@ -1,5 +1,8 @@
 package gossipkit.mutants;
 
+import java.util.SortedMap;
+import java.util.List;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
@@ -65,6 +68,38 @@ class CatalogueRefreshTest {
         assertThat(result.rewritten()).isEmpty();
         assertThat(result.same()).hasSizeGreaterThan(50);
         assertThat(files(diffs)).isEqualTo(files(KIT_DIFFS));
+    }
+
+    /** git is the oracle. The new lines come before and after all hunks, which may begin or end a file. */
+    @Test
+    void newLinesElsewhereRewriteOnlyDiffsThatGitCannotApply() throws IOException {
+        diffs = Files.createDirectory(folder.resolve("kit"));
+        copyDiffs(KIT_DIFFS);
+        solution = folder.resolve("grown");
+        SortedMap<String, String> grown = Sources.read(KIT_SOLUTION);
+        grown.replaceAll((name, text) -> "// one\n// two\n// three\n" + text + "// four\n");
+        Sources.write(grown, solution);
+        List<String> refused = refusedByGit();
+
+        Refreshed result = refresh(solution);
+
+        assertThat(result.same()).hasSizeGreaterThan(50);
+        assertThat(result.rewritten()).containsExactlyInAnyOrderElementsOf(refused);
+        assertThat(refusedByGit()).isEmpty();
+    }
+
+    private List<String> refusedByGit() throws IOException {
+        List<String> refused = new ArrayList<>();
+        for (String name : files(diffs).keySet()) {
+            Process git = new ProcessBuilder("git", "apply", "--check", diffs.resolve(name).toString())
+                    .directory(solution.toFile())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (git.onExit().join().exitValue() != 0) {
+                refused.add(MutantCatalogue.idOf(Path.of(name)));
+            }
+        }
+        return refused;
     }
 
     @Test
