@@ -1,3 +1,4 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.instructor.cohort.AlikeSources
 @import gossipkit.grading.instructor.cohort.ClassPage
 
@@ -6,7 +7,7 @@
 
 <section class="card stack" aria-labelledby="alike">
 <h2 id="alike">Similar sources</h2>
-<p class="soft">Similar code is no proof of copying: honest solutions of the same task are similar too. Each in a group is at least ${AlikeSources.PERCENT_MIN} % the same as another one in it, or as the reference, a variant or an earlier submission.</p>
+<p class="soft">${CohortPhrases.NO_PROOF} Each in a group is at least ${AlikeSources.PERCENT_MIN} % the same as another one in it, or as the reference, a variant or an earlier submission.</p>
 <p class="soft">${page.report().similarity().scope()}</p>
 @if(alike.isEmpty())
 <p>None.</p>

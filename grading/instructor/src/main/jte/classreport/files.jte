@@ -1,3 +1,4 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.gradebook.MarkSheet.Upload
 
 @param Upload upload
@@ -30,7 +31,7 @@
 <div><dt>scores.csv, histogram.csv</dt><dd>Statistics of the scores, and their distribution.</dd></div>
 <div><dt>verdicts.csv</dt><dd>How many submissions were graded, and why the others were not.</dd></div>
 <div><dt>items.csv, rules.csv</dt><dd>How the cohort did at each task and each rule.</dd></div>
-<div><dt>mutants.csv</dt><dd>The mutants that fail the same checks as submissions.</dd></div>
+<div><dt>mutants.csv</dt><dd>${CohortPhrases.MUTANTS} as submissions.</dd></div>
 <div><dt>similar.csv</dt><dd>The submissions with similar sources.</dd></div>
 <div><dt>submissions.csv, times.csv</dt><dd>Each submission's failed checks, and how long its grading took.</dd></div>
 @else

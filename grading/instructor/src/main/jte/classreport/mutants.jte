@@ -1,16 +1,16 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.instructor.cohort.ClassPage
-@import gossipkit.grading.instructor.cohort.Likeness
 
 @param ClassPage page
 
 <section class="card stack" aria-labelledby="mutants">
-<h2 id="mutants">Mutants that fail the same checks</h2>
+<h2 id="mutants">${CohortPhrases.MUTANTS}</h2>
 @if(page.report().withoutMutants().isPresent())
 <p class="soft">Not compared: ${page.report().withoutMutants().get()}.</p>
 @elseif(page.report().mutants().isEmpty())
 <p class="soft">No submission fails the same, or nearly the same, checks as a written mutant.</p>
 @else
-<p class="soft">Exactly: how many submissions fail the same checks as the mutant. Nearly: at least ${Likeness.NEAR_PERCENT_MIN} % of the checks that fail on one of the two fail on both. A different mistake can fail the same checks, so look at the failures before you draw conclusions.</p>
+<p class="soft">${CohortPhrases.MUTANTS_NOTE}</p>
 <div class="scroll" tabindex="0" role="group" aria-label="Table of mutants">
 <table>
 <thead><tr><th scope="col">Mutant</th><th scope="col">Its mistake</th><th scope="col" class="right">Exactly</th><th scope="col" class="right">Nearly</th></tr></thead>

@@ -1,13 +1,14 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.instructor.cohort.ClassPage
 
 @param ClassPage page
 
 <section class="card stack" aria-labelledby="rules">
-<h2 id="rules">Rules, most failures first</h2>
+<h2 id="rules">${CohortPhrases.RULES}</h2>
 @if(page.report().rules().isEmpty())
 <p class="soft">No graded submission fails a check that names a rule.</p>
 @else
-<p class="soft">How many submissions fail a check of the rule. A check can cover several rules. Open a rule to see the smallest failure in the cohort.</p>
+<p class="soft">${CohortPhrases.RULES_NOTE} Open a rule to see the smallest failure in the cohort.</p>
 <ol class="rules">
 @for(var one : page.commonest())
 <li>@template.classreport.rule(one = one, graded = page.report().graded())</li>

@@ -1,3 +1,4 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.instructor.cohort.ClassPage
 @import gossipkit.grading.instructor.cohort.Spread
 
@@ -7,7 +8,7 @@
 
 <section class="card stack" aria-labelledby="scores">
 <h2 id="scores">Scores of the checks</h2>
-<p class="soft">A score counts only the checks of a submission, so it can differ from the final mark.</p>
+<p class="soft">${CohortPhrases.SCORES}</p>
 <dl class="figures minor">
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
 <div><dt>graded</dt><dd class="number" id="count">${scores.count()}</dd></div>

@@ -1,3 +1,4 @@
+@import gossipkit.grading.instructor.cohort.CohortPhrases
 @import gossipkit.grading.instructor.cohort.ClassPage
 
 @param ClassPage page
@@ -14,7 +15,7 @@
 @endif
 <th scope="col"><button type="button">Result</button></th>
 <th scope="col"><button type="button">Failed checks</button></th>
-<th scope="col"><button type="button">Fails the same checks as</button></th>
+<th scope="col"><button type="button">${CohortPhrases.SAME_CHECKS}</button></th>
 <th scope="col" class="right"><button type="button">Seconds</button></th>
 </tr></thead>
 <tbody>

@@ -1,10 +1,11 @@
+@import gossipkit.grading.mutation.MutationPhrases
 @import gossipkit.grading.mutation.report.EarlyPage
 
 @param EarlyPage page
 
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<h1>How good the checks are</h1>
+<h1>${MutationPhrases.TITLE}</h1>
 @template.piece.course()
 </header>
 <main class="stack">

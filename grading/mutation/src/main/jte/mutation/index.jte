@@ -1,3 +1,4 @@
+@import gossipkit.grading.mutation.MutationPhrases
 @import gossipkit.grading.mutation.report.CoursePage
 @import gossipkit.grading.mutation.report.InstructorReport
 
@@ -7,7 +8,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${first.matrix().reference().header().kit()} · instructor's report · ${first.seedText()}</p>
-<h1>How good the checks are</h1>
+<h1>${MutationPhrases.TITLE}</h1>
 @template.piece.course()
 </header>
 <main class="stack">
@@ -24,8 +25,8 @@
 <th scope="col">open survivors</th>
 <th scope="col">rules without a check</th>
 <th scope="col">since the last report</th>
-<th scope="col">first failure names the rule</th>
-<th scope="col">changed line among the suspicious lines</th>
+<th scope="col">${MutationPhrases.NAMES_RULE}</th>
+<th scope="col">${MutationPhrases.FINDS_LINE}</th>
 </tr></thead>
 <tbody>
 @for(InstructorReport report : page.reports())
@@ -42,7 +43,7 @@
 <td><a href="${link}#first-failures">${report.matrix().firstFailures().toString()}</a></td>
 <td><a href="${link}#first-failures">${report.matrix().suspects().toString()}</a></td>
 @else
-<td colspan="8"><span class="badge bad">no score</span> The reference fails a check.</td>
+<td colspan="8"><span class="badge bad">no score</span> because ${MutationPhrases.FAILING_REFERENCE}</td>
 @endif
 </tr>
 @endfor
@@ -51,21 +52,21 @@
 </div>
 <p>Each lab's page has the commands that run its recorded and cached results again.</p>
 @if(page.reports().stream().anyMatch(InstructorReport::lacksPit))
-<p>Some of PIT's results are missing, or stale: the code or the checks have changed since PIT ran. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
+<p>Some of PIT's results are missing, or stale: ${MutationPhrases.STALE}. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
 @endif
 </section>
 <section class="card">
 @template.piece.fold(id = "legend", summary = @`<h2>What the columns mean</h2>`, content = @`
 <div class="stack">
 <dl class="facts">
-<dt>written mutants</dt><dd>Mutants that come with the kit. One is killed when a check fails on it.</dd>
+<dt>written mutants</dt><dd>Bugs that an author wrote, as diffs against the reference. One is killed when a check fails on it.</dd>
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / all. If the checks were tuned on these mutants, the score overstates what they catch.</dd>
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
 <dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
 @template.mutation.kinds()
 <dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
-<dt>first failure names the rule</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
-<dt>changed line among the suspicious lines</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
+<dt>${MutationPhrases.NAMES_RULE}</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
+<dt>${MutationPhrases.FINDS_LINE}</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
 </div>
 `)

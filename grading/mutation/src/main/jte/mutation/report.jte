@@ -1,3 +1,4 @@
+@import gossipkit.grading.mutation.MutationPhrases
 @import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.mutation.report.InstructorPage
 
@@ -8,7 +9,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${reference.header().kit()} · instructor's report · ${report.seedText()} · fingerprint ${Fingerprint.of(report.lab())} · <a href="${page.index()}">all labs</a></p>
-<div class="row"><h1>How good the checks are: ${report.lab().id()}</h1><p class="soft">${report.lab().title()}</p></div>
+<div class="row"><h1>${MutationPhrases.TITLE}: ${report.lab().id()}</h1><p class="soft">${report.lab().title()}</p></div>
 @template.piece.course()
 </header>
 <main class="stack">
@@ -78,11 +79,11 @@
 <dt>${origin.getKey()}</dt><dd>${origin.getValue()}</dd>
 @endfor
 </dl>
-<p>The first failure names the mutant's rule: ${report.matrix().firstFailures().toString()}.</p>
+<p>The ${MutationPhrases.NAMES_RULE}: ${report.matrix().firstFailures().toString()}.</p>
 @for(var result : report.matrix().misleading())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
 @endfor
-<p>A changed line is among the five suspicious lines: ${report.matrix().suspects().toString()}.</p>
+<p>A ${MutationPhrases.FINDS_LINE}: ${report.matrix().suspects().toString()}.</p>
 @if(report.provenance().diagnosticsNote(report.lab()).isPresent())
 <p>${report.provenance().diagnosticsNote(report.lab()).get()}</p>
 @endif
@@ -93,7 +94,7 @@
 @template.piece.fold(id = "legend", summary = @`<h2>Legend</h2>`, content = @`
 <div class="stack">
 <dl class="facts">
-<dt>written mutant</dt><dd>The reference with one deliberate bug. It is killed when, with every seed, a check fails on it or stops it at a limit.</dd>
+<dt>written mutant</dt><dd>This is ${MutationPhrases.MUTANT}. It is killed when, with every seed, a check fails on it or stops it at a limit.</dd>
 <dt>PIT</dt><dd>A tool that makes small automatic changes of the reference, and of the variants, which are other correct solutions.</dd>
 <dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed. If the course changes the marking, both are the course's with the first seed. The final mark is for work that is on time, with full points in the mark's other parts.</dd>
 <dt>record and cache</dt><dd>Results of earlier runs of the same code and checks. The record is in the lab's <span class="mono">mutants/failures</span>. The cache is on the machine that wrote this report.</dd>

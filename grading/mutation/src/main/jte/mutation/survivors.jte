@@ -1,3 +1,4 @@
+@import gossipkit.grading.mutation.MutationPhrases
 @import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.mutation.report.InstructorPage
 @import gossipkit.grading.mutation.MutantResult
@@ -28,7 +29,7 @@
 @elseif(!pit.isComplete())
 <p>
 @if(pit.isStale())
-<span class="badge warn">PIT: stale</span> The code or the checks have changed since PIT ran, so those results are not shown.
+<span class="badge warn">PIT: stale</span> Those results are not shown, because ${MutationPhrases.STALE}.
 @else
 <span class="badge warn">PIT: not run${pit.reference().results().isPresent() ? " on the variants" : ""}</span>
 @endif

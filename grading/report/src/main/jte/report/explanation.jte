@@ -1,3 +1,4 @@
+@import gossipkit.grading.report.text.FailureText
 @import gossipkit.grading.core.diagram.Drawing
 @import gossipkit.grading.core.result.CheckReport
 @import gossipkit.grading.report.html.ReportPage
@@ -12,7 +13,7 @@
 @endif
 `)
 @if(check.essential())
-<p class="soft">Essential: the task scores 0 until this check passes.</p>
+<p class="soft">Essential: ${FailureText.ESSENTIAL}.</p>
 @endif
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @if(check.suspects().areShownWith(page.hintSteps()))

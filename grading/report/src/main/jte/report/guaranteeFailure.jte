@@ -13,7 +13,7 @@
 @if(diagram.beliefs().isPresent())
 @template.report.beliefs(chart = diagram.beliefs().get(), diagram = diagram)
 @endif
-@template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`The run, step by step`, content = @`
+@template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`Each step of the run`, content = @`
 @template.piece.drawing(drawing = new Drawing(diagram), name = check.inWords())
 `)
 @endif

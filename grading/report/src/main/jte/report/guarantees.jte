@@ -7,7 +7,7 @@
 
 <section class="card stack first" aria-labelledby="guarantees">
 <h2 id="guarantees">Guarantees</h2>
-<p class="soft">All must hold for a pass${GuaranteesText.scope(page.report().lab())}.</p>
+<p class="soft">All ${GuaranteesText.demand(page.report().lab())}.</p>
 !{var guarantees = GuaranteeReport.of(page.report());}
 !{var failed = page.report().diagnosis().guaranteeFailures();}
 !{var holding = guarantees.stream().filter(guarantee -> guarantee.state() == GuaranteeReport.State.HOLDS).toList();}

@@ -43,7 +43,7 @@ public final class MatrixText {
         matrix.checks().forEach(check -> text.append(line(check, paint)));
         text.append("\n");
         if (!matrix.reference().lab().rules().isEmpty()) {
-            text.append("  first failure names the mutant's rule: " + matrix.firstFailures()
+            text.append("  " + MutationPhrases.NAMES_RULE + ": " + matrix.firstFailures()
                     + (matrix.reference().lab().guarantees().isEmpty() ? "" : " (guarantees are not run)") + "\n");
         }
         matrix.misleading()

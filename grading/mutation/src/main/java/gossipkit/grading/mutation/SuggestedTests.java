@@ -133,7 +133,7 @@ public record SuggestedTests(
                 found.tests().stream().filter(Suggestion::isDisputed).count();
         if (failedByMost > 0) {
             facts.put(
-                    "tests that most submissions with full marks fail",
+                    "tests that " + MutationPhrases.DISPUTED,
                     failedByMost + " (disabled, and left out of the kills and failures above)");
         }
         return facts;

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "mutants",
         description = {
-            "Run all checks on each mutant: the reference with one deliberate bug.",
+            "Run all checks on each mutant: " + MutationPhrases.MUTANT + ".",
             "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-A-LAB.md."
         },
         exitCodeList = {

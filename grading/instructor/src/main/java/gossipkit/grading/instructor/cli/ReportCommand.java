@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
@@ -246,7 +247,7 @@ final class ReportCommand extends Subcommand {
     private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
         InstructorReport.headline(reports).forEach(terminal::println);
         if (reports.stream().anyMatch(report -> report.pit().isStale())) {
-            terminal.println("stale: the code or the checks have changed since PIT ran.");
+            terminal.println("stale: " + MutationPhrases.STALE + ".");
         }
         if (reports.stream().anyMatch(InstructorReport::lacksPit)) {
             terminal.println("To run PIT, add --with-pit.");

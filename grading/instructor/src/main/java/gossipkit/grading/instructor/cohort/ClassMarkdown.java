@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cohort;
 
+import java.util.Locale;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.gradebook.ListedNotice;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
@@ -48,7 +49,7 @@ final class ClassMarkdown {
             line(marks.inWords());
         });
         section("Scores of those with a grade");
-        line("A score counts only the checks of the code, before lateness, caps and adjustments.");
+        line(CohortPhrases.SCORES);
         scores.spread().map(Spread::inWords).ifPresent(this::line);
         table("verdict", "submissions");
         report.verdicts().forEach(this::row);
@@ -80,12 +81,12 @@ final class ClassMarkdown {
     }
 
     private void writeItems() {
-        section("Tasks, the hardest first");
+        section(CohortPhrases.TASKS);
         line("Of the " + report.graded() + " submissions with a grade.");
         writeStandings(report.items());
         if (report.bonusTried() > 0) {
-            section("Tasks of the bonus, the hardest first");
-            line("Of those who tried it: " + report.bonusTried() + " of " + report.graded() + ".");
+            section(CohortPhrases.BONUS);
+            line(CohortPhrases.TRIED + ": " + report.bonusTried() + " of " + report.graded() + ".");
             writeStandings(report.bonus());
         }
     }
@@ -100,8 +101,8 @@ final class ClassMarkdown {
         if (report.setting().lab().rules().isEmpty()) {
             return;
         }
-        section("Rules, most failures first");
-        line("How many submissions fail a check of the rule. A check can cover several rules.");
+        section(CohortPhrases.RULES);
+        line(CohortPhrases.RULES_NOTE);
         table("rule", "submissions", "what it demands");
         report.rules()
                 .forEach(one -> row(one.rule(), one.submissions(), one.rule().sentence()));
@@ -118,21 +119,19 @@ final class ClassMarkdown {
     }
 
     private void writeMutants() {
-        section("Mutants that fail the same checks");
+        section(CohortPhrases.MUTANTS);
         if (report.withoutMutants().isPresent()) {
             line("Not compared: " + report.withoutMutants().get() + ".");
             return;
         }
-        line("Exactly: the same checks fail. Nearly: at least " + Likeness.NEAR_PERCENT_MIN
-                + " % of the checks that fail on one of the two fail on both. A different mistake can fail"
-                + " the same checks.");
+        line(CohortPhrases.MUTANTS_NOTE);
         table("mutant", "exactly", "nearly", "its mistake");
         report.mutants().forEach(one -> row(code(one.id()), one.exact(), one.near(), code(one.title())));
     }
 
     private void writeAlike() {
         section("Similar sources");
-        line("Similar code is no proof of copying: honest solutions of the same task are similar too. "
+        line(CohortPhrases.NO_PROOF + " "
                 + report.similarity().scope());
         table("submissions", "also like", "alike");
         report.alike().forEach(group -> row(code(group.submissions()), code(group.known()), group.degree()));
@@ -140,7 +139,7 @@ final class ClassMarkdown {
 
     private void writeSubmissions() {
         section("Submissions");
-        table("submission", "score", "bonus", "verdict", "failed checks", "fails the same checks as");
+        table("submission", "score", "bonus", "verdict", "failed checks", CohortPhrases.SAME_CHECKS.toLowerCase(Locale.ROOT));
         report.rows()
                 .forEach(row -> row(
                         code(row.entry().name()),

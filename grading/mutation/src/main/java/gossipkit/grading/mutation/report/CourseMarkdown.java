@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 
@@ -12,12 +13,12 @@ final class CourseMarkdown {
         if (reports.size() == 1) {
             return InstructorMarkdown.of(main);
         }
-        StringBuilder text = new StringBuilder("# How good the checks are\n\n" + InstructorMarkdown.headline(reports));
+        StringBuilder text = new StringBuilder("# " + MutationPhrases.TITLE + "\n\n" + InstructorMarkdown.headline(reports));
         text.append("""
                 | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
-                | since the last report | first failure names the rule | changed line among the suspicious lines |
+                | since the last report | %s | %s |
                 |---|---|---|---|---|---|---|---|---|
-                """);
+                """.formatted(MutationPhrases.NAMES_RULE, MutationPhrases.FINDS_LINE));
         reports.forEach(report -> text.append(row(report)));
         List<String> changes = reports.stream()
                 .flatMap(report -> report.changes().orElse(List.of()).stream().map(one -> report.lab() + ": " + one))

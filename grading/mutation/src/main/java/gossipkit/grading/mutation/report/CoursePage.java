@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
@@ -12,6 +13,6 @@ public record CoursePage(List<InstructorReport> reports) {
     }
 
     public Page page() {
-        return Page.of("How good the checks are - Gossip Kit").withStyle("instructor.css");
+        return Page.of(MutationPhrases.TITLE + " - Gossip Kit").withStyle("instructor.css");
     }
 }

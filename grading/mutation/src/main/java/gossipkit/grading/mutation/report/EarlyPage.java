@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
@@ -15,7 +16,7 @@ public record EarlyPage(Map<Lab, List<String>> findings) {
             + " Any JSON files and mutation-report.html beside it are from an earlier report.";
 
     public Page page() {
-        return Page.of("How good the checks are (incomplete) - Gossip Kit");
+        return Page.of(MutationPhrases.TITLE + " (incomplete) - Gossip Kit");
     }
 
     String html() {
@@ -23,7 +24,7 @@ public record EarlyPage(Map<Lab, List<String>> findings) {
     }
 
     String markdown() {
-        StringBuilder text = new StringBuilder("# How good the checks are\n\n" + NOTICE + "\n");
+        StringBuilder text = new StringBuilder("# " + MutationPhrases.TITLE + "\n\n" + NOTICE + "\n");
         findings.forEach((lab, lines) -> text.append("\n## " + lab + "\n\n")
                 .append(InstructorMarkdown.list(
                         lines.stream().map(MarkdownText::escape).toList())));

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
@@ -29,7 +30,7 @@ public final class InstructorMarkdown {
     /** The whole text. */
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
-        String title = "# How good the checks are: " + report.lab() + "\n\n";
+        String title = "# " + MutationPhrases.TITLE + ": " + report.lab() + "\n\n";
         if (!report.matrix().hasScore()) {
             return title + headline(List.of(report));
         }
@@ -80,11 +81,11 @@ public final class InstructorMarkdown {
     }
 
     private static String cost(MarkingCost cost) {
-        String summary = "**" + cost.summary() + ".** The scores above say what the checks could catch.\n\n";
+        String summary = "**" + cost.summary() + ".** " + MutationPhrases.COULD_CATCH + "\n\n";
         if (cost.unpunished().isEmpty()) {
             return summary;
         }
-        return summary + "<details><summary>The mutants that keep full points</summary>\n\n"
+        return summary + "<details><summary>" + MutationPhrases.FULL_POINTS + "</summary>\n\n"
                 + cost.noteOnGuarantees() + "\n\n"
                 + cost.unpunished().stream()
                         .map(mutant -> "- `" + mutant.id() + "`: " + MarkdownText.escape(mutant.title()) + "\n")
@@ -160,9 +161,9 @@ public final class InstructorMarkdown {
         List<String> misleading = matrix.misleading().stream()
                 .map(result -> "`mutant:" + result.mutant().id() + "` " + result.firstFailureText())
                 .toList();
-        return "## First failures\n\nThe first failure names the mutant's rule: " + matrix.firstFailures() + ".\n\n"
+        return "## First failures\n\nThe " + MutationPhrases.NAMES_RULE + ": " + matrix.firstFailures() + ".\n\n"
                 + (misleading.isEmpty() ? "" : list(misleading) + "\n")
-                + "A changed line is among the five suspicious lines: " + matrix.suspects() + ".\n\n";
+                + "A " + MutationPhrases.FINDS_LINE + ": " + matrix.suspects() + ".\n\n";
     }
 
     private static String changes(InstructorReport report) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.Score;
@@ -29,7 +30,7 @@ public final class MaximumDrop {
         if (history.last().isEmpty()) {
             notCompared.add(lab + "there is no earlier report to compare with");
         } else if (!report.matrix().hasScore()) {
-            drops.add(lab + "no score, because the reference fails a check");
+            drops.add(lab + "no score, because " + MutationPhrases.FAILING_REFERENCE);
         } else {
             Snapshot now = Snapshot.of(report);
             Optional<Score> written = history.latest(new WrittenScore(report.matrix())::scoreIn);

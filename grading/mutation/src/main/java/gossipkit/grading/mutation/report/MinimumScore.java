@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.mutation.PitOutcome;
@@ -29,7 +30,7 @@ public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutant
      */
     public List<String> shortfalls(InstructorReport report) {
         if (!report.matrix().hasScore()) {
-            return List.of(report.lab() + ": no score, because the reference fails a check");
+            return List.of(report.lab() + ": no score, because " + MutationPhrases.FAILING_REFERENCE);
         }
         List<String> reasons = new ArrayList<>();
         if (!report.matrix().errors().isEmpty()) {

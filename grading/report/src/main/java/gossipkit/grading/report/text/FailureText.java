@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
 /** One check that did not pass: in full, or in short. */
 public final class FailureText {
 
+    /** What a failed essential check means. */
+    public static final String ESSENTIAL = "the task scores 0 until this check passes";
+
     private static final int LINE_CHARS_MAX = 120;
     private static final int REPEATS_MAX = 4;
     private static final int COLUMNS_MIN = 20;
@@ -109,7 +112,7 @@ public final class FailureText {
     }
 
     String head(CheckReport check) {
-        String essential = "essential: the task scores 0 until this check passes";
+        String essential = "essential: " + ESSENTIAL;
         String gap = (check.id() + word(check) + essential).length() + 6 > paint.columns() ? "\n    " : "  ";
         return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + worth(check)
                 + (check.essential() ? gap + paint.weak(essential) : "");

@@ -23,12 +23,10 @@ public final class GuaranteesText {
         this.failures = failures;
     }
 
-    /** Says which tasks the guarantees' runs need; empty unless some have extra runs with tasks that no pass needs. */
-    public static String scope(Lab lab) {
-        return lab.guarantees().stream()
-                        .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
-                ? ""
-                : ". Their runs need only tasks 1 to " + lastTaskNeeded(lab);
+    /** What follows "all". It names the tasks that the runs need, if some have extra runs with later tasks. */
+    public static String demand(Lab lab) {
+        boolean usesLaterTasks = lab.guarantees().stream().anyMatch(guarantee -> !guarantee.laterTasks().isEmpty());
+        return "must hold for a pass" + (usesLaterTasks ? ". Their runs need only tasks 1 to " + lastTaskNeeded(lab) : "");
     }
 
     static int lastTaskNeeded(Lab lab) {
@@ -124,7 +122,7 @@ public final class GuaranteesText {
             return "";
         }
         List<String> lines = new ArrayList<>(
-                List.of("", "  " + paint.strong("Guarantees") + ": all must hold for a pass" + scope(report.lab())));
+                List.of("", "  " + paint.strong("Guarantees") + ": all " + demand(report.lab())));
         List<GuaranteeReport> guarantees = GuaranteeReport.of(report);
         List<CheckReport> failed = report.diagnosis().guaranteeFailures();
         for (GuaranteeReport guarantee : guarantees) {
