@@ -2,7 +2,7 @@
 
 @param Step step
 
-<g class="step${step.breaksRule() ? " breaks" : ""}" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}${step.breaksRule() ? " (this step breaks the rule)" : ""}</title>
+<g class="step${step.breaksRule() ? " breaks" : ""}" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}${step.breaksRule() ? " (part of the step that breaks the rule)" : ""}</title>
 <rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="30"/>
 @if(step.breaksRule())
 <rect class="blame" x="0" y="${step.y() - 15}" width="12" height="30"/><text class="blame-sign" x="6" y="${step.y() + 4}">►</text>

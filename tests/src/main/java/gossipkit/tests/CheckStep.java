@@ -28,6 +28,11 @@ public final class CheckStep {
         return new CheckStep(RunState.current().lastRecordedCommand());
     }
 
+    /** A step without calls, for a judgement inside a larger step that cannot tell which call is at fault. */
+    public static CheckStep unknown() {
+        return new CheckStep(Integer.MAX_VALUE);
+    }
+
     /** Runs the judgement, and blames this step for a rule that it finds broken. */
     public void judge(Runnable judgement) {
         try {

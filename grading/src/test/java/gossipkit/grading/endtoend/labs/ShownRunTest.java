@@ -29,6 +29,8 @@ class ShownRunTest {
     @ParameterizedTest
     @CsvSource({
         "swim, believes-its-own-death, refutation.every-accusation-is-outbid-where-it-came-from, node1 DEAD@0",
+        "swim, hearsay-has-no-timer, dead_transition.no-order-makes-a-suspicion-longer-or-shorter,",
+        "broadcast, grafts-at-once, repair.nobody-is-asked-for-what-has-come,",
         "rumour, what-is-asked-for-is-hot-again, spread.any-conversation, Pull",
         "rumour, pulls-in-turn, pull.the-next-peer-cannot-be-guessed,",
         "rumour, hands-out-its-own-set, replay.whoever-changes-what-is-returned-does-not-change-the-member,",
@@ -59,7 +61,7 @@ class ShownRunTest {
         CheckReport failure =
                 failure("broadcast", "grafts-at-once", "repair.what-does-not-come-is-asked-for-and-delivered");
 
-        assertThat(failure.message().orElseThrow().text()).contains("Graft m1 to node2 from 499 to 500 ms");
+        assertThat(failure.message().orElseThrow().text()).contains("Graft m1 to node2 from a timer between 499 and 500 ms");
         assertThat(failure.diagram().orElseThrow().header()).startsWith("node1 with scripted peers, seed ");
     }
 

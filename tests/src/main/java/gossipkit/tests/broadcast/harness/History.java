@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.tests.CheckStep;
 import gossipkit.broadcast.BroadcastAction.Deliver;
 import gossipkit.broadcast.BroadcastAction.ScheduleTimer;
 import gossipkit.broadcast.BroadcastAction.Send;
@@ -187,13 +188,16 @@ public final class History {
         referee.begins(expected.searches().isEmpty() ? ANNOUNCEMENTS : ANNOUNCEMENTS + 1);
         passing = true;
         expected.waits();
-        for (Step<BroadcastProtocol> timer : member.timersIn(howLong)) {
-            if (!timer.actions().isEmpty()) {
-                compare(new Expected("A1.no-payload", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
-            }
-        }
-        waits.demandNothingOverdue(lastPeer, member.now());
+        List<Step<BroadcastProtocol>> timers = member.timersIn(howLong);
+        Member.culpritAmong(timers).judge(() -> timers.forEach(this::compareTimer));
+        CheckStep.unknown().judge(() -> waits.demandNothingOverdue(lastPeer, member.now()));
         passing = false;
+    }
+
+    private void compareTimer(Step<BroadcastProtocol> timer) {
+        if (!timer.actions().isEmpty()) {
+            compare(new Expected("A1.no-payload", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
+        }
     }
 
     private void compare(Expected demanded, Actions found) {

@@ -137,9 +137,15 @@ public final class Member {
 
     /** Time passes, and timers run out. */
     public Actions pass(Duration howLong) {
-        String when = " from " + now() + " to " + (now() + howLong.toMillis()) + " ms";
-        last = new LastStep(CheckStep.begin(), Actions.of(timersIn(howLong)), when);
+        String when = " from a timer between " + now() + " and " + (now() + howLong.toMillis()) + " ms";
+        List<Step<BroadcastProtocol>> timers = timersIn(howLong);
+        last = new LastStep(culpritAmong(timers), Actions.of(timers), when);
         return last.actions();
+    }
+
+    /** Only a lone timer that has acted is certain to be at fault for what a wait has sent. */
+    static CheckStep culpritAmong(List<Step<BroadcastProtocol>> timers) {
+        return timers.size() == 1 && !Actions.of(timers).all().isEmpty() ? CheckStep.lastCall() : CheckStep.unknown();
     }
 
     /** Time passes: what each timer leads to, in their order. */

@@ -17,7 +17,6 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
-import gossipkit.tests.CheckStep;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
@@ -324,7 +323,7 @@ public final class Cluster {
             throw invariants.stream()
                     .filter(invariant -> invariant.name().equals(broken.invariant()))
                     .findFirst()
-                    .map(invariant -> CheckStep.lastCall().blame(invariant.failure(broken.sentence())))
+                    .map(invariant -> invariant.failure(broken.sentence()))
                     .orElseThrow(() -> broken);
         } catch (BudgetExhausted endless) {
             throw flood(endless);

@@ -185,7 +185,7 @@ public final class Invariants {
         return new RuleInvariant(
                 "T3.on-time",
                 "a suspect to be DEAD when the time to refute is over, not earlier or later",
-                suspicions::brokenBy);
+                suspicions::brokenBy).asDeadline();
     }
 
     /** P3: a Ping, or a PingReq for oneself, is answered at once, by one Ack. */

@@ -1,5 +1,6 @@
 package gossipkit.tests.swim.harness;
 
+import gossipkit.tests.CheckStep;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
 import gossipkit.swim.MembershipProtocol;
@@ -14,6 +15,7 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
     private final String expected;
     private final Function<SwimStep, Optional<String>> found;
     private final boolean symptom;
+    private final boolean blamesStep;
 
     /**
      * @param rule the rule, or a clause of it
@@ -21,24 +23,31 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
      * @param found what is there instead, if a step breaks it
      */
     public RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found) {
-        this(rule, expected, found, false);
+        this(rule, expected, found, false, true);
     }
 
-    private RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found, boolean symptom) {
+    private RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found, boolean symptom, boolean blamesStep) {
         this.rule = rule;
         this.expected = expected;
         this.found = found;
         this.symptom = symptom;
+        this.blamesStep = blamesStep;
     }
 
     /** The same, where a step that breaks it is the symptom of a classic mistake. */
     public RuleInvariant asSymptom() {
-        return new RuleInvariant(rule, expected, found, true);
+        return new RuleInvariant(rule, expected, found, true, blamesStep);
+    }
+
+    /** The same for a deadline. The step that notices a missed one need not be at fault. */
+    RuleInvariant asDeadline() {
+        return new RuleInvariant(rule, expected, found, symptom, false);
     }
 
     RuleBroken failure(String sentence) {
         RuleBroken broken = new RuleBroken(rule, expected, sentence);
-        return symptom ? broken.asSymptom() : broken;
+        RuleBroken failure = symptom ? broken.asSymptom() : broken;
+        return blamesStep ? CheckStep.lastCall().blame(failure) : failure;
     }
 
     @Override

@@ -16,7 +16,7 @@ function varyLooks({ picture: { members, links, curves, messages }, tallies }) {
   numberVariants(links.filter((look) => look.drawn === "ARC").reverse(), () => "");
   numberVariants(curves, () => "");
   numberVariants(messages, () => "");
-  numberVariants(tallies, (tally) => tally.circle);
+  numberVariants(tallies, () => "");
 }
 
 const dashesOf = (look) => DASHES[(look?.variant ?? 0) % DASHES.length];

@@ -107,7 +107,7 @@ public record HuntMarker(
             return report.failures().stream()
                     .findFirst()
                     .map(check -> hasAllPoints
-                            ? "it fails " + check.id() + "; a hunt demands also the checks that cost no points"
+                            ? "it fails " + check.id() + "; a hunt also demands the checks that cost no points"
                             : "it gets " + report.score() + ", and fails " + check.id());
         }
     }

@@ -75,7 +75,7 @@ final class ProtocolReadings {
             of(
                     ".*m\\d+ delivered$|(a|one) Deliver",
                     (said, twin) -> twin.actions(BroadcastAction.Deliver.class).count() == 1),
-            of("nothing( from \\d+ to \\d+ ms)?$|no Graft yet", (said, twin) -> isSilent(twin)));
+            of("nothing( from a timer between .*)?$|no Graft yet", (said, twin) -> isSilent(twin)));
 
     static final List<Reading> QUORUM = List.of(
             of(

@@ -77,7 +77,7 @@ public final class OpenTodos {
                 .filter(check -> current.test(report.taskOf(check)))
                 .toList();
         boolean isWhole = report.allItems().stream().map(ItemReport::item).allMatch(current);
-        String scope = isWhole ? "the checks stop" : "the checks stop that have run since this save";
+        String scope = isWhole ? "the checks stop" : "the checks stop (only tasks graded since this save)";
         String lines = of(failures).entrySet().stream()
                 .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report, current) + "\n")
                 .collect(Collectors.joining());
