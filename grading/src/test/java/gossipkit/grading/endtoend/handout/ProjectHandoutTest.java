@@ -164,7 +164,6 @@ class ProjectHandoutTest {
     }
 
     @Test
-    @Tag("weekly")
     void aPublicPackageHasNothingPrivate() throws Exception {
         teacher.kit(0, "package classroom50 --lab ferry --out bundle --course course");
 
