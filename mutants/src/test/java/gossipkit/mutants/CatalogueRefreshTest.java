@@ -1,15 +1,15 @@
 package gossipkit.mutants;
 
-import java.util.SortedMap;
-import java.util.List;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,7 +91,8 @@ class CatalogueRefreshTest {
     private List<String> refusedByGit() throws IOException {
         List<String> refused = new ArrayList<>();
         for (String name : files(diffs).keySet()) {
-            Process git = new ProcessBuilder("git", "apply", "--check", diffs.resolve(name).toString())
+            Process git = new ProcessBuilder(
+                            "git", "apply", "--check", diffs.resolve(name).toString())
                     .directory(solution.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

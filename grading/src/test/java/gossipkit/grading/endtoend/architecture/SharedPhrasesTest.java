@@ -38,7 +38,10 @@ class SharedPhrasesTest {
         for (String module : List.of("report", "cluster", "learners", "mutation", "gradebook", "instructor")) {
             for (Path file : files(Checkout.path("grading/" + module + "/src/main/" + language))) {
                 String code = Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", "");
-                text.matcher(code).results().flatMap(found -> phrasesIn(found.group())).forEach(phrases::add);
+                text.matcher(code)
+                        .results()
+                        .flatMap(found -> phrasesIn(found.group()))
+                        .forEach(phrases::add);
             }
         }
         return phrases;
@@ -54,7 +57,10 @@ class SharedPhrasesTest {
     }
 
     private static Stream<String> phrasesIn(String text) {
-        List<String> words = WORD.matcher(text.toLowerCase(Locale.ROOT)).results().map(MatchResult::group).toList();
+        List<String> words = WORD.matcher(text.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .toList();
         return IntStream.rangeClosed(0, words.size() - PHRASE_WORDS)
                 .mapToObj(first -> String.join(" ", words.subList(first, first + PHRASE_WORDS)));
     }

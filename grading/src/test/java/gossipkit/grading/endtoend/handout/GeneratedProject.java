@@ -139,7 +139,7 @@ final class GeneratedProject {
               </dependencies>
               <build>
                 <plugins>
-                  <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
+                  <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
                   <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
                 </plugins>
               </build>

@@ -61,7 +61,8 @@ class ShownRunTest {
         CheckReport failure =
                 failure("broadcast", "grafts-at-once", "repair.what-does-not-come-is-asked-for-and-delivered");
 
-        assertThat(failure.message().orElseThrow().text()).contains("Graft m1 to node2 from a timer between 499 and 500 ms");
+        assertThat(failure.message().orElseThrow().text())
+                .contains("Graft m1 to node2 from a timer between 499 and 500 ms");
         assertThat(failure.diagram().orElseThrow().header()).startsWith("node1 with scripted peers, seed ");
     }
 

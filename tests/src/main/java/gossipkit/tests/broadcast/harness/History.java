@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.CheckStep;
 import gossipkit.broadcast.BroadcastAction.Deliver;
 import gossipkit.broadcast.BroadcastAction.ScheduleTimer;
 import gossipkit.broadcast.BroadcastAction.Send;
@@ -13,6 +12,7 @@ import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.sim.Step;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;

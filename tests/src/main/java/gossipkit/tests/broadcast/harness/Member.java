@@ -216,7 +216,8 @@ public final class Member {
             return new RuleBroken(rule, expected, words.of(found));
         }
         boolean silentWait = found.all().isEmpty() && !last.when().isEmpty();
-        return last.step().blame(new RuleBroken(rule, expected, silentWait ? "nothing" + last.when() : words.of(found)));
+        return last.step()
+                .blame(new RuleBroken(rule, expected, silentWait ? "nothing" + last.when() : words.of(found)));
     }
 
     /** Demands something of actions, and shows them if it does not hold. */

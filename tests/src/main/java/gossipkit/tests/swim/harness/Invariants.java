@@ -183,9 +183,10 @@ public final class Invariants {
     public static RuleInvariant timelyDeaths(GossipConfig config) {
         Suspicions suspicions = new Suspicions(config);
         return new RuleInvariant(
-                "T3.on-time",
-                "a suspect to be DEAD when the time to refute is over, not earlier or later",
-                suspicions::brokenBy).asDeadline();
+                        "T3.on-time",
+                        "a suspect to be DEAD when the time to refute is over, not earlier or later",
+                        suspicions::brokenBy)
+                .asDeadline();
     }
 
     /** P3: a Ping, or a PingReq for oneself, is answered at once, by one Ack. */

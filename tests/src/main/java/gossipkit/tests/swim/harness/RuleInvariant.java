@@ -1,9 +1,9 @@
 package gossipkit.tests.swim.harness;
 
-import gossipkit.tests.CheckStep;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.RuleBroken;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +26,12 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
         this(rule, expected, found, false, true);
     }
 
-    private RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found, boolean symptom, boolean blamesStep) {
+    private RuleInvariant(
+            String rule,
+            String expected,
+            Function<SwimStep, Optional<String>> found,
+            boolean symptom,
+            boolean blamesStep) {
         this.rule = rule;
         this.expected = expected;
         this.found = found;

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
@@ -22,6 +21,7 @@ import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.mutation.VerdictText;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
@@ -14,6 +13,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.instructor.review.LabStandard;
 import gossipkit.grading.mutation.ExclusionProblem;
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.mutation.PitLookup;
 import gossipkit.grading.mutation.PitTarget;
 import gossipkit.grading.mutation.SuggestedTests;

@@ -42,7 +42,7 @@ final class VerifyCommand extends Subcommand {
             names = "--quick",
             description =
                     "Check only the references, starters, classic mistakes and the sandbox, but no other correct solution."
-+ " This takes under a minute.")
+                            + " This takes under a minute.")
     private boolean quick;
 
     @Mixin

@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.cohort;
 
-import java.util.Locale;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.gradebook.ListedNotice;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -131,15 +131,20 @@ final class ClassMarkdown {
 
     private void writeAlike() {
         section("Similar sources");
-        line(CohortPhrases.NO_PROOF + " "
-                + report.similarity().scope());
+        line(CohortPhrases.NO_PROOF + " " + report.similarity().scope());
         table("submissions", "also like", "alike");
         report.alike().forEach(group -> row(code(group.submissions()), code(group.known()), group.degree()));
     }
 
     private void writeSubmissions() {
         section("Submissions");
-        table("submission", "score", "bonus", "verdict", "failed checks", CohortPhrases.SAME_CHECKS.toLowerCase(Locale.ROOT));
+        table(
+                "submission",
+                "score",
+                "bonus",
+                "verdict",
+                "failed checks",
+                CohortPhrases.SAME_CHECKS.toLowerCase(Locale.ROOT));
         report.rows()
                 .forEach(row -> row(
                         code(row.entry().name()),

@@ -2,11 +2,11 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -42,7 +42,8 @@ final class CorrectSolutionsReview {
         for (Path folder : folders) {
             progress.accept(folder.getFileName().toString());
             problemOf(folder, grader, seed)
-                    .ifPresent(problem -> flaws.add(new Flaw(folder, problem + "; correct this solution, or the check")));
+                    .ifPresent(
+                            problem -> flaws.add(new Flaw(folder, problem + "; correct this solution, or the check")));
         }
         return Finding.of(description() + " fail no check", "graded with seed " + seed, flaws);
     }
@@ -54,17 +55,21 @@ final class CorrectSolutionsReview {
 
     private String description() {
         Path parent = subjects.kit().correctSolutions(lab);
-        return "the " + folders.size() + " correct solutions in " + PathOrder.nameIn(subjects.kit().root(), parent);
+        return "the " + folders.size() + " correct solutions in "
+                + PathOrder.nameIn(subjects.kit().root(), parent);
     }
 
     private Optional<String> problemOf(Path folder, Grader grader, long seed) {
         try (LoadedSubject solution = subjects.load(subjects.find(lab, folder))) {
             GradeReport report = grader.grade(solution, seed, Optional.empty());
-            boolean isCorrect = report.verdict() == Verdict.GRADED && report.passed() && report.allFailures().isEmpty();
+            boolean isCorrect = report.verdict() == Verdict.GRADED
+                    && report.passed()
+                    && report.allFailures().isEmpty();
             return isCorrect ? Optional.empty() : Optional.of(Soak.told(report));
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            return Optional.of(why.reason().lines().findFirst().orElse(why.verdict().name()));
+            return Optional.of(
+                    why.reason().lines().findFirst().orElse(why.verdict().name()));
         }
     }
 }

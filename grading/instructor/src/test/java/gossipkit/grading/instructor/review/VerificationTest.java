@@ -1,10 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import net.jqwik.api.Example;
-import gossipkit.versions.Register;
-import gossipkit.tests.Subject;
-import gossipkit.tests.Checks;
-import gossipkit.tests.Check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
@@ -19,9 +14,14 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Subject;
+import gossipkit.versions.Register;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,12 +82,15 @@ class VerificationTest {
     @Tag("long")
     void aNewRuleNamesEachCorrectSolutionThatItBreaks() {
         Lab lab = Labs.of("versions");
-        Grader grader = new Grader(new CheckCatalogue(lab, List.of(NewRuleChecks.class), List.of()), SuiteSettings.outcomesOnly());
+        Grader grader = new Grader(
+                new CheckCatalogue(lab, List.of(NewRuleChecks.class), List.of()), SuiteSettings.outcomesOnly());
 
         Finding finding = new CorrectSolutionsReview(new Subjects(), lab).review(grader, 1, what -> {});
 
         assertThat(finding.kept()).isFalse();
-        assertThat(finding.flaws()).hasSize(10).allMatch(flaw -> flaw.text().contains("compare.a-new-register-has-a-value FAILED"));
+        assertThat(finding.flaws())
+                .hasSize(10)
+                .allMatch(flaw -> flaw.text().contains("compare.a-new-register-has-a-value FAILED"));
     }
 
     @Test

@@ -13,7 +13,8 @@ final class CourseMarkdown {
         if (reports.size() == 1) {
             return InstructorMarkdown.of(main);
         }
-        StringBuilder text = new StringBuilder("# " + MutationPhrases.TITLE + "\n\n" + InstructorMarkdown.headline(reports));
+        StringBuilder text =
+                new StringBuilder("# " + MutationPhrases.TITLE + "\n\n" + InstructorMarkdown.headline(reports));
         text.append("""
                 | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
                 | since the last report | %s | %s |

@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
@@ -10,6 +9,7 @@ import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
 import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
+import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.mutation.UnmutatedMethod;
 import gossipkit.grading.report.text.MarkdownText;

@@ -25,8 +25,10 @@ public final class GuaranteesText {
 
     /** What follows "all". It names the tasks that the runs need, if some have extra runs with later tasks. */
     public static String demand(Lab lab) {
-        boolean usesLaterTasks = lab.guarantees().stream().anyMatch(guarantee -> !guarantee.laterTasks().isEmpty());
-        return "must hold for a pass" + (usesLaterTasks ? ". Their runs need only tasks 1 to " + lastTaskNeeded(lab) : "");
+        boolean usesLaterTasks = lab.guarantees().stream()
+                .anyMatch(guarantee -> !guarantee.laterTasks().isEmpty());
+        return "must hold for a pass"
+                + (usesLaterTasks ? ". Their runs need only tasks 1 to " + lastTaskNeeded(lab) : "");
     }
 
     static int lastTaskNeeded(Lab lab) {
@@ -121,8 +123,8 @@ public final class GuaranteesText {
         if (report.guarantees().isEmpty()) {
             return "";
         }
-        List<String> lines = new ArrayList<>(
-                List.of("", "  " + paint.strong("Guarantees") + ": all " + demand(report.lab())));
+        List<String> lines =
+                new ArrayList<>(List.of("", "  " + paint.strong("Guarantees") + ": all " + demand(report.lab())));
         List<GuaranteeReport> guarantees = GuaranteeReport.of(report);
         List<CheckReport> failed = report.diagnosis().guaranteeFailures();
         for (GuaranteeReport guarantee : guarantees) {
