@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation;
 
-import gossipkit.grading.core.analysis.Tapes;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
@@ -41,17 +40,12 @@ public final class MutantRun {
     /** A mistake's first check may only state the rule, and leave the symptom to the second. */
     private static final int DECIDING_CHECKS_MAX = 2;
 
-    /** Recording the reference costs a grade, which a run of few mutants does not win back. */
-    private static final int GRADES_WITHOUT_TAPES = 3;
-
     private final Subjects subjects;
     private final Grader grader;
     private final long seed;
     private final int seeds;
     private final Map<KnownMutant, String> hashes = new ConcurrentHashMap<>();
     private MutantLoader quickLoader;
-    private Tapes tapes;
-    private int grades;
 
     /**
      * @param subjects has the reference and the mutants
@@ -150,31 +144,9 @@ public final class MutantRun {
                         grader.explains() ? subjects : quickLoader(),
                         mutant,
                         subject -> some.stream()
-                                .map(one -> failures(graded(gradeTasks(subject, one)), subject))
+                                .map(one -> failures(graded(grader.gradeTasks(subject, one)), subject))
                                 .toList())
                 .orElse(List.of(MutantFailures.NOT_COMPILED));
-    }
-
-    /** Only one seed gets tapes, since they are large. */
-    private GradeReport gradeTasks(LoadedSubject mutant, long one) {
-        if (grades++ == GRADES_WITHOUT_TAPES && Tapes.areUsableFor(grader.lab())) {
-            tapes = Ungradable.orFault(() -> recordReference(one));
-        }
-        return tapes != null && tapes.seed() == one ? tapes.grade(mutant, grader) : grader.gradeTasks(mutant, one);
-    }
-
-    Tapes recordReference(long one) throws Ungradable {
-        Tapes recorded = new Tapes(one);
-        try (LoadedSubject reference =
-                subjects.load(subjects.reference(grader.lab()).sources())) {
-            List<CheckInfo> checks = new ArrayList<>(catalogue().base());
-            reference
-                    .bonus()
-                    .usable()
-                    .ifPresent(any -> checks.addAll(catalogue().bonus()));
-            recorded.record(new Suite(catalogue(), SuiteSettings.outcomesOnly()), reference, checks);
-        }
-        return recorded;
     }
 
     /** Runs the mutant once more with the first seed, since its result has neither a verdict nor a failing run. */

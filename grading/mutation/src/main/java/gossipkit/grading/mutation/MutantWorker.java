@@ -27,7 +27,7 @@ final class MutantWorker {
 
     private final WorkerPipe pipe;
     private final Subjects subjects = new Subjects();
-    /** All written mutants of a queue are of one lab, so they share this run and its {@link Tapes} (recorded runs). */
+    /** All written mutants of a queue are of one lab, so they share this run. */
     private MutantRun run;
 
     /** Exactly one of the two jobs is present. */

@@ -9,13 +9,10 @@ import gossipkit.grading.core.engine.Sample;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -96,12 +93,6 @@ class TapesTest {
         }
     }
 
-    @Test
-    void someWrittenMutantsHaveTheSameKillers() throws Ungradable {
-        Lab lab = Labs.of("rumour");
-        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()).subList(0, 6));
-    }
-
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
@@ -115,18 +106,5 @@ class TapesTest {
                 .hasSize(count)
                 .usingRecursiveComparison()
                 .isEqualTo(run.run(checks, 0, count, Progress.NONE, false).mutations());
-    }
-
-    private void assertSameKillers(Lab lab, List<KnownMutant> mutants) throws Ungradable {
-        Grader grader = kit.outcomes(lab);
-        MutantRun run = new MutantRun(subjects, grader, SEED, 1);
-        Tapes tapes = run.recordReference(SEED);
-        assertThat(mutants).isNotEmpty().allSatisfy(mutant -> {
-            try (LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources())) {
-                assertThat(run.failures(tapes.grade(subject, grader), subject))
-                        .as(mutant.id())
-                        .isEqualTo(run.failures(grader.gradeTasks(subject, SEED), subject));
-            }
-        });
     }
 }

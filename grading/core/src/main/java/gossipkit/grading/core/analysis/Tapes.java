@@ -4,16 +4,12 @@ import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
-import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.lifecycle.TryExecutionResult;
 
 /**
  * The recorded calls of the tries (single executions of checks) that a correct class has passed with one seed.
@@ -51,26 +47,6 @@ public final class Tapes {
 
     void put(CheckInfo check, List<Object> sample, Tape tape) {
         tapes.putIfAbsent(new Key(check.id(), sample), tape);
-    }
-
-    /** Grades all tasks of a mutant, with the same result as without tapes. */
-    public GradeReport grade(LoadedSubject mutant, Grader grader) {
-        Playback playback = playbackOn(mutant);
-        GradeReport replayed = grader.gradeTasks(
-                mutant,
-                seed,
-                (check, sample, real) ->
-                        playback.passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample));
-        // If the mutant has read the order of a hash set, the check of determinism repeats the calls of the other
-        // checks with another order. Skipped tries give it no calls, so such a mutant is graded without tapes.
-        return readHashOrder(mutant.instances())
-                        || mutant.bonus().usable().filter(Tapes::readHashOrder).isPresent()
-                ? grader.gradeTasks(mutant, seed)
-                : replayed;
-    }
-
-    private static boolean readHashOrder(Instances instances) {
-        return instances.observations().usedOrder();
     }
 
     public Playback playbackOn(LoadedSubject mutant) {

@@ -102,11 +102,6 @@ public final class Grader {
                 () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
     }
 
-    /** As {@link #gradeTasks(LoadedSubject, long)}, with each try going through that interceptor. */
-    public GradeReport gradeTasks(LoadedSubject subject, long seed, Suite.Interceptor interceptor) {
-        return suite.intercepted(interceptor, () -> gradeTasks(subject, seed));
-    }
-
     /** Runs and explains some checks of one task. The points of this report mean nothing, since the other checks are missing. */
     public GradeReport gradeChecks(LoadedSubject subject, long seed, List<CheckInfo> checks) {
         return grade(
