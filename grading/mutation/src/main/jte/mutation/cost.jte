@@ -1,4 +1,4 @@
-@import gossipkit.grading.mutation.MutationPhrases
+@import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.mutation.MarkingCost
 
 @param MarkingCost cost

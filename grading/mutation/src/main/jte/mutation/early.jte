@@ -1,4 +1,4 @@
-@import gossipkit.grading.mutation.MutationPhrases
+@import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.mutation.report.EarlyPage
 
 @param EarlyPage page

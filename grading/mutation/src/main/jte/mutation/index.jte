@@ -1,4 +1,5 @@
-@import gossipkit.grading.mutation.MutationPhrases
+@import gossipkit.grading.mutation.MatrixText
+@import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.mutation.report.CoursePage
 @import gossipkit.grading.mutation.report.InstructorReport
 
@@ -25,7 +26,7 @@
 <th scope="col">open survivors</th>
 <th scope="col">rules without a check</th>
 <th scope="col">since the last report</th>
-<th scope="col">${MutationPhrases.NAMES_RULE}</th>
+<th scope="col">${MatrixText.NAMES_RULE}</th>
 <th scope="col">${MutationPhrases.FINDS_LINE}</th>
 </tr></thead>
 <tbody>
@@ -65,7 +66,7 @@
 <dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
 @template.mutation.kinds()
 <dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
-<dt>${MutationPhrases.NAMES_RULE}</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
+<dt>${MatrixText.NAMES_RULE}</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 <dt>${MutationPhrases.FINDS_LINE}</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
 </div>

@@ -1,4 +1,5 @@
-@import gossipkit.grading.mutation.MutationPhrases
+@import gossipkit.grading.mutation.MatrixText
+@import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.mutation.report.InstructorPage
 
@@ -79,7 +80,7 @@
 <dt>${origin.getKey()}</dt><dd>${origin.getValue()}</dd>
 @endfor
 </dl>
-<p>The ${MutationPhrases.NAMES_RULE}: ${report.matrix().firstFailures().toString()}.</p>
+<p>The ${MatrixText.NAMES_RULE}: ${report.matrix().firstFailures().toString()}.</p>
 @for(var result : report.matrix().misleading())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
 @endfor

@@ -1,4 +1,3 @@
-@import gossipkit.grading.mutation.MutationPhrases
 @import gossipkit.grading.core.base.Legible
 @import gossipkit.grading.mutation.SuggestedTests
 @import gossipkit.grading.importer.suggest.Suggestion
@@ -11,7 +10,7 @@
 <div class="suggestion stack" id="${id}">
 <h3>${title}</h3>
 @if(test.isDisputed())
-<p><span class="badge warn">disputed</span> Note that ${MutationPhrases.DISPUTED} this test. The answer may be unspecified, or the reference may be wrong.@if(suggested.found().tests().contains(test)) The test is commented out in its file.@endif</p>
+<p><span class="badge warn">disputed</span> Note that ${SuggestedTests.DISPUTED} this test. The answer may be unspecified, or the reference may be wrong.@if(suggested.found().tests().contains(test)) The test is commented out in its file.@endif</p>
 @endif
 @if(!test.unusual().isEmpty())
 <p><span class="badge warn">unusual input</span> Compared with your tests' inputs, it has ${String.join(" and ", test.unusual())}. Does the exercise allow that?</p>

@@ -1,4 +1,4 @@
-@import gossipkit.grading.mutation.MutationPhrases
+@import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.mutation.report.InstructorPage
 @import gossipkit.grading.mutation.MutantResult

@@ -26,8 +26,9 @@ final class FileRefit {
         for (int number = 1; number <= patch.hunks().size(); number++) {
             Hunk hunk = patch.hunks().get(number - 1);
             try {
-                // git takes a hunk without trailing context to end the file, which may have grown.
-                boolean isLast = number == patch.hunks().size();
+                // git takes a hunk without trailing context to end the file, which may have grown. Hunks without any
+                // context may touch each other, and leave no room for more.
+                boolean isLast = number == patch.hunks().size() && (number == 1 || hunk.leading() > 0);
                 put(hunk.leading(), Math.max(hunk.trailing(), isLast ? 1 : 0), placeChanges(hunk));
             } catch (BrokenMutant e) {
                 misfits.add("hunk " + number + " of " + patch.file() + " " + e.getMessage());

@@ -98,7 +98,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         }
     }
 
-    /** Lays all diffs onto today's reference, and rewrites those that the kit or {@code git apply} cannot apply. */
+    /** Lays all diffs onto today's reference, and rewrites those whose context has changed. */
     Refreshed refresh() throws IOException {
         SortedMap<String, String> reference = Sources.read(solution);
         Refreshed result = new Refreshed(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
@@ -115,7 +115,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
             String text = new Refit(old, reference).checkedText();
             // The catalogue also demands a header and few hunks.
             MutantDiff.parse(id, text);
-            if (text.equals(old) || onlyMoved(old, text)) {
+            if (onlyMoved(old, text)) {
                 result.same().add(id);
             } else {
                 Sources.replace(diff(id), text);
@@ -132,7 +132,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
     }
 
     private static String withoutPlaces(String diff) {
-        return MOVABLE_HUNK.matcher(diff).replaceAll("@@ $1 $2");
+        return MOVABLE_HUNK.matcher(diff.replace("\r\n", "\n")).replaceAll("@@ $1 $2");
     }
 
     private Path folder(String id) {

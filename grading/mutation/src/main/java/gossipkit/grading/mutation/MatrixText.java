@@ -12,6 +12,8 @@ import java.util.stream.Stream;
  */
 public final class MatrixText {
 
+    public static final String NAMES_RULE = "first failure names the mutant's rule";
+
     private static final String NOTHING_LOST = ".";
     private static final String NOT_ASKED = "";
 
@@ -43,7 +45,7 @@ public final class MatrixText {
         matrix.checks().forEach(check -> text.append(line(check, paint)));
         text.append("\n");
         if (!matrix.reference().lab().rules().isEmpty()) {
-            text.append("  " + MutationPhrases.NAMES_RULE + ": " + matrix.firstFailures()
+            text.append("  " + NAMES_RULE + ": " + matrix.firstFailures()
                     + (matrix.reference().lab().guarantees().isEmpty() ? "" : " (guarantees are not run)") + "\n");
         }
         matrix.misleading()

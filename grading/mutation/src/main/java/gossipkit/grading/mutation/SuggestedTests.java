@@ -36,6 +36,8 @@ public record SuggestedTests(
     /** The folder with the tests, beside the report's page. */
     public static final String FOLDER = "suggested";
 
+    public static final String DISPUTED = "most submissions with full marks fail";
+
     /** Searches for tests that kill the survivors. PIT's results on the reference must be current. */
     public static SuggestedTests search(
             CheckCatalogue checks, PitFindings pit, ComparedSubmissions cohort, long seed, Consumer<String> progress) {
@@ -133,7 +135,7 @@ public record SuggestedTests(
                 found.tests().stream().filter(Suggestion::isDisputed).count();
         if (failedByMost > 0) {
             facts.put(
-                    "tests that " + MutationPhrases.DISPUTED,
+                    "tests that " + DISPUTED,
                     failedByMost + " (disabled, and left out of the kills and failures above)");
         }
         return facts;

@@ -50,7 +50,8 @@ final class CorrectSolutionsReview {
 
     /** What {@code --quick} says in place of the review. */
     Finding skipped() {
-        return Finding.advice("--quick does not grade " + description(), "after a change of a rule, leave it out");
+        return Finding.advice(
+                "--quick does not grade " + description(), "after a change of a rule, run verify without --quick");
     }
 
     private String description() {

@@ -147,8 +147,8 @@ class MutantDeskTest {
     void whatIsWrittenAnewIsNamedAndANewMutantIsCountedNextTime() throws IOException {
         edit(
                 kit.solution(Swim.LAB).resolve("Myself.java"),
-                "package gossipkit.solution.swim;",
-                "// Moves all lines.\npackage gossipkit.solution.swim;");
+                "void putMetadata(String key, String value) {",
+                "void putMetadata(String key, String value) { // Changes the context of some diffs.");
         mutants.add(new KnownMutant(Swim.LAB, "brand-new", "", "", "", "", "", ""));
 
         assertThat(refresh()).isEqualTo(ExitStatus.OK);

@@ -1,6 +1,6 @@
 package gossipkit.grading.mutation.report;
 
-import gossipkit.grading.mutation.MutationPhrases;
+import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class CourseMarkdown {
                 | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
                 | since the last report | %s | %s |
                 |---|---|---|---|---|---|---|---|---|
-                """.formatted(MutationPhrases.NAMES_RULE, MutationPhrases.FINDS_LINE));
+                """.formatted(MatrixText.NAMES_RULE, MutationPhrases.FINDS_LINE));
         reports.forEach(report -> text.append(row(report)));
         List<String> changes = reports.stream()
                 .flatMap(report -> report.changes().orElse(List.of()).stream().map(one -> report.lab() + ": " + one))

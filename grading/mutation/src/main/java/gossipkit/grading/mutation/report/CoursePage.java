@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;

@@ -1,7 +1,6 @@
 package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.text.MarkdownText;

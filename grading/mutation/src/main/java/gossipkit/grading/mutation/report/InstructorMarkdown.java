@@ -8,8 +8,8 @@ import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
 import gossipkit.grading.mutation.MarkingCost;
+import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.mutation.MutantResult;
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.mutation.UnmutatedMethod;
 import gossipkit.grading.report.text.MarkdownText;
@@ -161,7 +161,7 @@ public final class InstructorMarkdown {
         List<String> misleading = matrix.misleading().stream()
                 .map(result -> "`mutant:" + result.mutant().id() + "` " + result.firstFailureText())
                 .toList();
-        return "## First failures\n\nThe " + MutationPhrases.NAMES_RULE + ": " + matrix.firstFailures() + ".\n\n"
+        return "## First failures\n\nThe " + MatrixText.NAMES_RULE + ": " + matrix.firstFailures() + ".\n\n"
                 + (misleading.isEmpty() ? "" : list(misleading) + "\n")
                 + "A " + MutationPhrases.FINDS_LINE + ": " + matrix.suspects() + ".\n\n";
     }

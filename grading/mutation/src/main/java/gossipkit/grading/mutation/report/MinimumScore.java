@@ -2,7 +2,6 @@ package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.mutation.MutationPhrases;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.Score;
 import java.math.BigDecimal;

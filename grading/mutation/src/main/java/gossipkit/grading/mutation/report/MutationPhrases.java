@@ -1,4 +1,4 @@
-package gossipkit.grading.mutation;
+package gossipkit.grading.mutation.report;
 
 /** The words that the mutation report's pages share with its Markdown and with the screen. */
 public final class MutationPhrases {
@@ -7,11 +7,9 @@ public final class MutationPhrases {
     public static final String MUTANT = "the reference with one deliberate bug";
     public static final String COULD_CATCH = "The scores above say what the checks could catch.";
     public static final String FULL_POINTS = "The mutants that keep full points";
-    public static final String NAMES_RULE = "first failure names the mutant's rule";
     public static final String FINDS_LINE = "changed line is among the five suspicious lines";
     public static final String FAILING_REFERENCE = "the reference fails a check";
     public static final String STALE = "the code or the checks have changed since PIT ran";
-    public static final String DISPUTED = "most submissions with full marks fail";
 
     private MutationPhrases() {}
 }
