@@ -155,6 +155,14 @@ class ReportPageTest {
     }
 
     @Test
+    void eachStateIsWrittenAsInTheDiagramsEvenBeforeAMembersFirstCall() {
+        assertThat(report)
+                .content()
+                .contains("before: <span class=\"quoted\">ALIVE@0")
+                .doesNotContain("incarnation=");
+    }
+
+    @Test
     void eachFailedCheckOpensByMouse() {
         browser.open(report);
         browser.all(".items > li > details:not([open]) > summary").forEach(WebElement::click);

@@ -50,6 +50,9 @@ final class MemberProbe {
     private final InvocationHandler object;
     private final List<Method> queries;
     private final Budget budget = new Budget();
+    /** The records that the last reading has listed, by the names of their entries. */
+    private final Map<String, Object> lastRows = new HashMap<>();
+
     private long charsRead;
     private boolean hasAnsweredBefore;
 
@@ -87,6 +90,7 @@ final class MemberProbe {
         if (queries.isEmpty() || charsRead > CHARS_IN_ALL_MAX) {
             return Optional.empty();
         }
+        lastRows.clear();
         Map<String, String> state = new HashMap<>();
         for (Method query : List.copyOf(queries)) {
             try {
@@ -105,6 +109,13 @@ final class MemberProbe {
         state.forEach((name, value) -> charsRead += name.length() + value.length());
         state.replaceAll((name, value) -> shortened(value));
         return Optional.of(state);
+    }
+
+    /** The last reading in those words. A cluster makes its members before it begins the run that has the words. */
+    Map<String, String> reworded(Map<String, String> last, TracedRun.Words words) {
+        Map<String, String> state = new HashMap<>(last);
+        lastRows.forEach((name, row) -> words.entry(row).ifPresent(text -> state.put(name, shortened(text))));
+        return state;
     }
 
     /** The checksum shows a change in the part that is cut off. */
@@ -126,6 +137,7 @@ final class MemberProbe {
             for (Object row : rows) {
                 Map<String, String> fields = fields(row);
                 String key = fields.remove(fields.keySet().iterator().next());
+                lastRows.put(key, row);
                 String text = words.flatMap(lab -> lab.entry(row)).orElseGet(() -> joined(fields));
                 entries.merge(key, text, (one, other) -> one + "; again: " + other);
             }

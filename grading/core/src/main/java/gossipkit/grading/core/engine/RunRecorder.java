@@ -22,10 +22,12 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Records a run that is replayed for a report: its calls, what each printed, and the members' states. */
@@ -41,6 +43,7 @@ public final class RunRecorder implements AutoCloseable {
     private final CallRecorder callRecorder = new CallRecorder();
     private final Map<InvocationHandler, MemberProbe> probes = new IdentityHashMap<>();
     private final Map<MemberProbe, Map<String, String>> lastStates = new IdentityHashMap<>();
+    private final Set<MemberProbe> readWithoutWords = new HashSet<>();
     private final int firstCallWithState;
     /** Stands in for the run if the check logs none of its own. */
     private CallStory calls = new CallStory();
@@ -85,6 +88,11 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     private Optional<RecordedCall.State> readState(MemberProbe probe) {
+        if (words().isEmpty()) {
+            readWithoutWords.add(probe);
+        } else if (readWithoutWords.remove(probe)) {
+            lastStates.computeIfPresent(probe, (same, last) -> probe.reworded(last, words().orElseThrow()));
+        }
         Optional<Map<String, String>> now =
                 callRecorder.count() < firstCallWithState ? Optional.empty() : probe.read(words());
         return Optional.ofNullable(lastStates.put(probe, now.orElse(null)))

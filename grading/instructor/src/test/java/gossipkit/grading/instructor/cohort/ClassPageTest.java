@@ -81,7 +81,7 @@ class ClassPageTest {
     void theHistogramShowsWhereTheScoresLie() {
         browser.open(ofFour);
 
-        assertThat(browser.find(".figures").getText()).contains("graded\n3", "median\n95.00");
+        assertThat(browser.find(".figures.minor").getText()).contains("graded\n3", "median score\n95.00");
         assertThat(browser.all(".histogram li")).hasSize(11);
         assertThat(browser.all(".histogram .column > span"))
                 .extracting(column -> column.getSize().height > 100)
@@ -113,7 +113,8 @@ class ClassPageTest {
 
         assertThat(browser.requests()).containsExactly(page.toUri().toString());
         assertThat(browser.consoleErrors()).isEmpty();
-        assertThat(browser.find(".figures").getText()).contains("graded\n1");
+        assertThat(browser.find(".figures.minor").getText()).contains("graded\n1");
+        assertThat(browser.find("#mark-count").getText()).isEqualTo("2");
         assertThat(names()).containsExactly("<i>alice.java", "bob.java");
         browser.find(".sortable tbody a").click();
         assertThat(browser.find("h1").getText()).isEqualTo("<i>alice.java");
@@ -125,7 +126,7 @@ class ClassPageTest {
 
         assertThat(browser.all("h2"))
                 .extracting(WebElement::getText)
-                .startsWith("Marks and notices", "Scores", "Shared mistakes");
+                .startsWith("Marks and notices", "Scores of the checks", "Shared mistakes");
         assertThat(browser.find(".notices").getText())
                 .isEqualTo("dan\nit does not compile: nothing in dan\nmark given 0.0");
     }
