@@ -40,7 +40,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         if (report.verdict() == Verdict.GRADED) {
             lossFromUnfinishedChecks(report).ifPresent(losses::add);
         }
-        if (!changedGiven.isEmpty() && !report.score().equals(Points.of(report.maxScore()))) {
+        if (!changedGiven.isEmpty() && !report.hasFullScore()) {
             losses.add(new LostPoints(
                     Notice.Kind.GIVEN_FILE,
                     "the grader ignored changes to given code in " + String.join(", ", changedGiven)

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Experiments;
 import gossipkit.tests.Experiments.Experiment;
@@ -21,7 +20,7 @@ record Debrief(Lab lab) {
 
     /** The line in a report that points to the page; empty until the learner has full points in all tasks. */
     String pointer(KitFolder kit, GradeReport report) {
-        boolean finished = report.passed() && report.score().equals(Points.of(report.maxScore()));
+        boolean finished = report.passed() && report.hasFullScore();
         // The experiments may call the code of any task.
         boolean hasAllTasks = lab.exercise().items().size()
                 == Labs.whole(lab.id()).exercise().items().size();

@@ -31,10 +31,6 @@ public final class Tapes {
         this.seed = seed;
     }
 
-    public long seed() {
-        return seed;
-    }
-
     /** Tapes are used only for built-in labs, and only if the heap is large enough. */
     public static boolean areUsableFor(Lab lab) {
         return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;

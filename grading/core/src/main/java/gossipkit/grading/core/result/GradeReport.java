@@ -315,11 +315,16 @@ public record GradeReport(
         return Stream.concat(allItems().stream().flatMap(item -> item.checks().stream()), guarantees.stream());
     }
 
+    /** Whether the score is the most that it can be. Checks that cost no points may still fail. */
+    public boolean hasFullScore() {
+        return score().equals(Points.of(maxScore()));
+    }
+
     /** Whether it has passed, and nothing is left to earn in the exercise and in the bonus. */
     public boolean isPerfect() {
         return passed()
                 && allItems().stream().allMatch(ItemReport::isFull)
-                && score().equals(Points.of(maxScore()))
+                && hasFullScore()
                 && bonus().equals(Points.of(bonusMax()));
     }
 

@@ -28,6 +28,11 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
         remark = remark.replaceAll("\\s+", " ").strip();
     }
 
+    /** The first line of an account. */
+    static String headline(Points points, boolean passed) {
+        return Feedback.FINAL_MARK + points + " of 100, " + (passed ? "passed" : "not passed");
+    }
+
     public boolean failsDespite(int passMark) {
         return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
     }
@@ -40,10 +45,7 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
 
     /** Adds a note that this mark is for an earlier version than the code in the learner's report. */
     public Mark ofEarlierCode() {
-        List<String> sum = new ArrayList<>(
-                account.isEmpty()
-                        ? List.of(Feedback.FINAL_MARK + points + " of 100, " + (passed ? "passed" : "not passed"))
-                        : account);
+        List<String> sum = new ArrayList<>(account.isEmpty() ? List.of(headline(points, passed)) : account);
         sum.add("this mark is for your earlier code, which gets more than the code in the report");
         return new Mark(score, points, passed, String.join("; ", sum), List.copyOf(sum), capped);
     }

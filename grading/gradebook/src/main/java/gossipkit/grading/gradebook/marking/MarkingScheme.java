@@ -7,7 +7,6 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
 import gossipkit.grading.gradebook.platform.PlatformDate;
-import gossipkit.grading.report.text.Feedback;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -185,7 +184,7 @@ public record MarkingScheme(
             Score score, Points total, Optional<String> obstacle, Optional<Points> appliedCap, List<String> account) {
         boolean passed = passes(total, obstacle);
         Points points = appliedCap.orElse(total);
-        account.add(0, Feedback.FINAL_MARK + points + " of 100, " + (passed ? "passed" : "not passed"));
+        account.add(0, Mark.headline(points, passed));
         obstacle.ifPresent(why -> account.add("the code cannot pass, because " + why));
         appliedCap.ifPresent(most -> account.add("without a pass, the mark is at most " + most));
         return new Mark(

@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -41,7 +40,7 @@ public final class FullMarksCollector implements BatchPipeline.Reports {
     public Grade write(Submission submission, JobResult result) {
         GradeReport report = Rubric.scoredAnew(((TimedReport) result).report());
         result.graderFault().ifPresent(reason -> graderFaults.put(submission.name(), reason));
-        if (!report.score().equals(Points.of(report.maxScore()))) {
+        if (!report.hasFullScore()) {
             candidates.remove(submission.name());
         }
         return new Grade(submission.name(), report.verdict(), report.passed());

@@ -103,10 +103,9 @@ public record HuntMarker(
                 throw new Ungradable(
                         report.verdict(), mended.name(), report.reason().orElseThrow());
             }
-            boolean hasAllPoints = report.score().equals(Points.of(report.maxScore()));
             return report.failures().stream()
                     .findFirst()
-                    .map(check -> hasAllPoints
+                    .map(check -> report.hasFullScore()
                             ? "it fails " + check.id() + "; a hunt also demands the checks that cost no points"
                             : "it gets " + report.score() + ", and fails " + check.id());
         }

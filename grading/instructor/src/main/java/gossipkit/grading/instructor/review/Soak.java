@@ -11,7 +11,6 @@ import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -159,9 +158,7 @@ public final class Soak {
 
     /** A variant need not have the bonus. */
     private static boolean passes(Optional<String> variant, GradeReport report) {
-        boolean full = variant.isEmpty()
-                ? report.isPerfect()
-                : report.passed() && report.score().equals(Points.of(report.maxScore()));
+        boolean full = variant.isEmpty() ? report.isPerfect() : report.passed() && report.hasFullScore();
         return full && report.guarantees().stream().allMatch(CheckReport::passed);
     }
 
