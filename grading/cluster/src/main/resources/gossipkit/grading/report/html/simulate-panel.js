@@ -80,7 +80,7 @@ class Panel {
 
   row(look, members, named) {
     const names = named ? namesOf(this.run.names, members) : "";
-    return { sign: [colourOf(look), characterOf(look)], label: look.word, count: members.length, names: names.length > NAMES_CHARS_MAX ? "" : names };
+    return { sign: signOf(look), label: look.word, count: members.length, names: names.length > NAMES_CHARS_MAX ? "" : names };
   }
 }
 
@@ -94,20 +94,21 @@ function legend(id, looks) {
 }
 
 // A sign is a colour with a character, or a sample of a line.
+const signOf = (look) => (isLine(look) ? sampleOf(look) : [colourOf(look), characterOf(look)]);
 const signElement = (sign) => (Array.isArray(sign) ? element("b", { className: sign[0], text: sign[1] }) : sign);
 
 function showLegends({ members, links, messages, right }, tallies) {
-  const signOf = (look) => ({ sign: [colourOf(look), characterOf(look)], text: look.word });
+  const entryOf = (look) => ({ sign: signOf(look), text: look.word });
   const arcs = links.filter((look) => look.drawn === "ARC");
   const lines = links.filter((look, link) => link > 0 && isLine(look));
   legend("legend-members", [
-    ...inOrder(members).map((look) => signOf(members[look])),
+    ...inOrder(members).map((look) => entryOf(members[look])),
     ...arcs.map((look) => ({ sign: arcSampleOf(look), text: `how many believe it ${look.word}` })),
-    ...lines.map((look) => ({ sign: sampleOf(look), text: look.word })),
+    ...lines.map(entryOf),
     ...tallies.map((tally) => ({ sign: arcSampleOf(tally), text: tally.word })),
   ]);
   legend("legend-view", [
-    ...inOrder(links).map((link) => signOf(links[link])),
+    ...inOrder(links).map((link) => entryOf(links[link])),
     ...(right.length ? [{ sign: ["", "!"], text: "wrong" }] : []),
   ]);
   legend("legend-messages", [

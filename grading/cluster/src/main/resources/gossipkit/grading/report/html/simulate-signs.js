@@ -87,7 +87,7 @@ const SIGNS = {
 const colourOf = (look) => look.colour.toLowerCase();
 const isLine = (look) => look.drawn === "LINE" || look.drawn === "FAINT_LINE";
 const isSquare = (look) => look.variant > 0 && !look.drawn;
-const characterOf = (look) => (isLine(look) ? "━" : (isSquare(look) && SIGNS[look.sign].square) || SIGNS[look.sign].character);
+const characterOf = (look) => (isSquare(look) && SIGNS[look.sign].square) || SIGNS[look.sign].character;
 
 function circle(pen, x, y, radius) {
   pen.beginPath();
