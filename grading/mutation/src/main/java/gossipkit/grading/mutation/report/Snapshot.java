@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.mutation.MutantResult;
@@ -39,7 +40,7 @@ record Snapshot(
         List<String> survivors,
         Score variants,
         Score written,
-        List<String> variantSurvivors) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<String> variantSurvivors) {
 
     /**
      * What became of a mutant.

@@ -70,6 +70,19 @@ class HistoryTest {
     }
 
     @Test
+    void theReportOfAnEarlierReleaseStaysAsItWasStored() throws IOException {
+        String stored = """
+                {"kit":"1.8.0","seed":1,"seeds":1,"checks":["%s"],"mutants":{},"pit":null,"survivors":[],\
+                "variants":null,"written":{"killed":0,"of":0}}""".formatted(SmallReport.ANSWERS);
+        Files.writeString(folder.resolve("history.json"), "{\"schema\":1,\"reports\":[" + stored + "]}");
+
+        write(Status.KILLED);
+
+        assertThat(History.in(folder).reports()).hasSize(2);
+        assertThat(folder.resolve("history.json")).content().contains(stored);
+    }
+
+    @Test
     void theCopyAtTheTopIsNotGivenToAnotherLabWithTheSameChecks() throws IOException {
         write(Status.KILLED);
         Files.move(folder.resolve("swim"), folder.resolve("seal"));
