@@ -73,6 +73,7 @@ class TimeoutAgreementTest {
                 "mathFunctions",
                 "printing",
                 "ownEquality",
+                "mixedEquality",
                 "locks",
                 "ownExceptions",
                 "largeMethod");
@@ -80,7 +81,7 @@ class TimeoutAgreementTest {
 
     @Test
     void aSampleOfWhatJunitPassesPassesInOneClassAgainAndAgain() throws Exception {
-        assertPassTogether(List.of("bigIntegers", "concatenation", "arraySums", "largeMethod"), 2);
+        assertPassTogether(List.of("bigIntegers", "concatenation", "arraySums", "ownEquality", "largeMethod"), 2);
     }
 
     /** What the compiler has made of one test must not slow down another, in whatever order it has compiled them. */

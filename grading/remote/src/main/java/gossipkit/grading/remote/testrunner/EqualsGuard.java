@@ -37,8 +37,11 @@ public final class EqualsGuard extends ClassVisitor {
 
     /** Called before {@code receiver.equals(other)}. Returns {@code other} if the answer must be false, else null. */
     public static Object unequal(Object receiver, Object other) {
+        if (other == null || isOfOwnClass(receiver, other)) {
+            return null;
+        }
         try {
-            return other == null || !hasEqualityOfJdk(other) || isEqual(receiver, other) ? null : other;
+            return !hasEqualityOfJdk(other.getClass()) || isEqual(receiver, other) ? null : other;
         } catch (RuntimeException cannotShowItsElements) {
             return other;
         }
@@ -55,12 +58,24 @@ public final class EqualsGuard extends ClassVisitor {
         return claimed;
     }
 
-    private static boolean hasEqualityOfJdk(Object other) {
+    /**
+     * A quick way to rule out most objects. A search in a list calls {@code equals} for each element, and with a lookup
+     * in each call it would miss a timeout that it meets under JUnit.
+     */
+    private static boolean isOfOwnClass(Object receiver, Object other) {
         Class<?> type = other.getClass();
+        return type == receiver.getClass()
+                || type.getClassLoader() instanceof TestLoader loader
+                        && !loader.hasTestClassWithJdkEquality()
+                        && !(other instanceof Enum);
+    }
+
+    static boolean hasEqualityOfJdk(Class<?> type) {
         if (type.getClassLoader() instanceof SubmissionScope scope && scope.isOfSubmission(type.getName())) {
-            return other instanceof Enum;
+            return Enum.class.isAssignableFrom(type);
         }
-        return type.getModule().isNamed() || JDK_EQUALITY_TYPES.stream().anyMatch(value -> value.isInstance(other));
+        return type.getModule().isNamed()
+                || JDK_EQUALITY_TYPES.stream().anyMatch(value -> value.isAssignableFrom(type));
     }
 
     private static boolean isEqual(Object receiver, Object other) {

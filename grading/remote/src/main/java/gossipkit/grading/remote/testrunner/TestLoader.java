@@ -33,6 +33,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
     private final LinkedClasses subject;
     private final Optional<Path> resources;
     private final boolean traced;
+    private volatile boolean hasTestClassWithJdkEquality;
 
     /** Makes a loader for those class files of tests, by binary name. Their resources are the files of a folder. */
     public TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources) {
@@ -58,6 +59,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
     @Override
     public boolean isOfSubmission(String name) {
         return subject.classes().containsKey(name);
+    }
+
+    /** Whether a class defined so far, other than an enum, has the JDK's equality, as a test's own list does. */
+    boolean hasTestClassWithJdkEquality() {
+        return hasTestClassWithJdkEquality;
     }
 
     boolean isWrittenByLearner(String name) {
@@ -125,7 +131,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
                 return known;
             }
             byte[] code = isTraced(name) ? TracedClass.of(bytes) : bytes;
-            return defineClass(name, code, 0, code.length);
+            Class<?> type = defineClass(name, code, 0, code.length);
+            if (!Enum.class.isAssignableFrom(type) && EqualsGuard.hasEqualityOfJdk(type)) {
+                hasTestClassWithJdkEquality = true;
+            }
+            return type;
         }
     }
 }
