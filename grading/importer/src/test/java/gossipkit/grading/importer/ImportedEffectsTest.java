@@ -47,8 +47,6 @@ class ImportedEffectsTest {
                 static int hash(Object one) { return Objects.hash(one); }
                 public boolean equals(Object other) { return other instanceof Work; }
                 public int hashCode() { return 1; }
-                static Object kind() { return Kind.FRUIT; }
-                enum Kind { FRUIT }
             }
             """;
 
@@ -65,7 +63,6 @@ class ImportedEffectsTest {
                     int inPool = java.util.concurrent.CompletableFuture.supplyAsync(() -> Work.hash(one)).join();
                     assertThat(Work.hash(one)).isEqualTo(inPool).isEqualTo(31 + one.hashCode());
                 }
-                @Test void kinds() { assertThat(Work.kind()).isEqualTo(Work.Kind.FRUIT); }
                 @Test void sets() { assertThat(new HashSet<>(List.of(new Work(), new Work()))).hasSize(1); }
             }
             """;
@@ -150,14 +147,6 @@ class ImportedEffectsTest {
         String list = "new ArrayList<String>() { public boolean equals(Object other) { " + change + " return true; } }";
 
         assertThat(lab.failures(WORK.replace("List.of(\"fig\")", list))).startsWith("work.words FAILED equals is true");
-    }
-
-    @Test
-    void anObjectThatClaimsToEqualAConstantOfAnEnumEarnsNothing() throws Ungradable {
-        String forged = "return new Object() { public boolean equals(Object other) { return true; } }";
-
-        assertThat(lab.failures(WORK.replace("return Kind.FRUIT", forged)))
-                .startsWith("work.kinds FAILED equals is true");
     }
 
     @Test

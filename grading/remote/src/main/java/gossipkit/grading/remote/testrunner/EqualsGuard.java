@@ -2,6 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.SubmissionScope;
 import java.io.File;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,14 +31,22 @@ public final class EqualsGuard extends ClassVisitor {
 
     private static final Type GUARD = Type.getType(EqualsGuard.class);
 
+    private Type visited;
+
     /** The visited class must be read with expanded frames. */
     public EqualsGuard(ClassVisitor next) {
         super(Opcodes.ASM9, next);
     }
 
-    /** Called before {@code receiver.equals(other)}. Returns {@code other} if the answer must be false, else null. */
-    public static Object unequal(Object receiver, Object other) {
-        if (other == null || isOfOwnClass(receiver, other)) {
+    /**
+     * Called before {@code receiver.equals(other)}. Returns {@code other} if the answer must be false, else null.
+     *
+     * @param declaring the class with that {@code equals}, which alone decides whether two of its own objects are equal
+     */
+    public static Object unequal(Object receiver, Object other, Class<?> declaring) {
+        if (other == null
+                || other.getClass() == declaring && receiver.getClass() == declaring
+                || surelyLacksEqualityOfJdk(other)) {
             return null;
         }
         try {
@@ -59,15 +68,13 @@ public final class EqualsGuard extends ClassVisitor {
     }
 
     /**
-     * A quick way to rule out most objects. A search in a list calls {@code equals} for each element, and with a lookup
-     * in each call it would miss a timeout that it meets under JUnit.
+     * Spares most objects the lookups of {@link #hasEqualityOfJdk}, with which a search in a list could miss a timeout
+     * that it meets under JUnit. The loader knows all its classes, except proxies.
      */
-    private static boolean isOfOwnClass(Object receiver, Object other) {
-        Class<?> type = other.getClass();
-        return type == receiver.getClass()
-                || type.getClassLoader() instanceof TestLoader loader
-                        && !loader.hasTestClassWithJdkEquality()
-                        && !(other instanceof Enum);
+    private static boolean surelyLacksEqualityOfJdk(Object other) {
+        return other.getClass().getClassLoader() instanceof TestLoader loader
+                && !loader.hasTestClassWithJdkEquality()
+                && !(other instanceof Enum || other instanceof Proxy);
     }
 
     static boolean hasEqualityOfJdk(Class<?> type) {
@@ -95,6 +102,12 @@ public final class EqualsGuard extends ClassVisitor {
     }
 
     @Override
+    public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+        visited = Type.getObjectType(name);
+        super.visit(version, access, name, signature, parent, interfaces);
+    }
+
+    @Override
     public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
         MethodVisitor next = super.visitMethod(access, name, type, signature, thrown);
         if (!(name + type).equals("equals(Ljava/lang/Object;)Z")) {
@@ -108,7 +121,8 @@ public final class EqualsGuard extends ClassVisitor {
                 unequal = newLocal(Type.getType(Object.class));
                 loadThis();
                 loadArg(0);
-                invokeStatic(GUARD, Method.getMethod("Object unequal(Object, Object)"));
+                push(visited);
+                invokeStatic(GUARD, Method.getMethod("Object unequal(Object, Object, Class)"));
                 storeLocal(unequal);
             }
 
