@@ -31,7 +31,18 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
     /** {@code 3 more checks fail on rule S1}; empty if there are no repeats. */
     public Optional<String> repeatsInWords() {
         String checks = repeats.size() == 1 ? "1 more check fails" : repeats.size() + " more checks fail";
-        return Optional.of(checks + rule().map(rule -> " on rule " + rule).orElse(" in the same way"))
-                .filter(words -> !repeats.isEmpty());
+        String cause = rule().map(rule -> " on rule " + rule).orElse(" in the same way");
+        String symptom = mistakeOfRepeatsOnly()
+                .map(name -> ", with a symptom of the classic mistake \"" + name + "\"")
+                .orElse("");
+        return Optional.of(checks + cause + symptom).filter(words -> !repeats.isEmpty());
+    }
+
+    /** An essential check leads its group even if it shows no classic mistake, and another check does. */
+    private Optional<String> mistakeOfRepeatsOnly() {
+        return repeats.stream()
+                .flatMap(check -> check.classicMistake().stream())
+                .findFirst()
+                .filter(any -> !first.showsClassicMistake());
     }
 }

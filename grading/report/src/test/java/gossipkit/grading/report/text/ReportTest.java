@@ -139,6 +139,23 @@ class ReportTest {
     }
 
     @Test
+    void aClassicMistakeIsNamedAlthoughAnEssentialCheckLeadsItsGroup() {
+        Message plain = Messages.broken(Swim.rule("P4"), "one", "another");
+        Message symptom = new Message(
+                plain.rule(), plain.failure(), Optional.empty(), Optional.of("no relays (A)"), Optional.empty());
+        GradeReport report = report(new ItemReport(
+                Swim.item("leave"),
+                Points.ZERO,
+                List.of(
+                        check("leave.a", true, Outcome.FAILED, plain),
+                        check("leave.b", false, Outcome.FAILED, symptom))));
+
+        assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
+                .containsIgnoringWhitespaces(
+                        "1 more check fails on rule P4, with a symptom of the classic mistake \"no relays (A)\": leave.b");
+    }
+
+    @Test
     void aRuleThatOnlyOneCheckBlamesComesLaterIfThePointsAreEnough() {
         ItemReport early = new ItemReport(Swim.item("ping_ack"), Points.of(8), List.of(broken("ping_ack.a", "P4", 9)));
         ItemReport done = new ItemReport(Swim.item("refutation"), Points.of(15), List.of());
