@@ -31,7 +31,8 @@ class OldLabsTest {
         release.unpack("sources.zip", "cards/", folder);
 
         assertThat(kit(1, "grade mutant:last-writer-wins --all-failures"))
-                .contains("not passed: ", "the last writer wins (A)", "    hint  ");
+                .contains("not passed: ", "    hint  ")
+                .containsIgnoringWhitespaces("the last writer wins (A)");
     }
 
     @Test
