@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A course changes the class path, so each command here runs in a process of its own. */
 @Tag("exhaustive")
@@ -129,6 +130,25 @@ class CourseTest {
                 .contains("merge.sixty-merges-with-itself-keep-a-value (and no other check)");
         edit("course/mutants/versions/tired.diff", "declared: merge", "declared: merges");
         assertThat(kit(2, "labs")).contains("tired.diff, line 5: there is no task \"merges\"; did you mean merge?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "rules: false",
+                "points: {compare: 50, merge: 50, overwrite: 0, conflict: 0, answer: 0, delete: 0, restart: 0}"
+            })
+    @Tag("weekly")
+    void inAHuntOfAShortLabAnUntouchedClassLosesPointsAndIsNotMended(String settings) throws Exception {
+        write("course/course.yaml", "labs: {versions: {" + settings + "}}");
+        write("roster.csv", "Name\nada\nbob\ncy\ndi\n");
+        Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
+        String hunt = "hunt exam --lab versions --roster roster.csv --hidden-seed " + seed.getFileName();
+        kit(0, hunt);
+
+        assertThat(kit(0, hunt + " --mark exam/learners").lines().filter(line -> line.matches("(ada|bob|cy|di): .*")))
+                .hasSize(4)
+                .allSatisfy(line -> assertThat(line).containsPattern("not mended: it gets \\d\\d?\\.\\d, and fails"));
     }
 
     @Test

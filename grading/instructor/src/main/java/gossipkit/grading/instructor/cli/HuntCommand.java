@@ -84,7 +84,8 @@ final class HuntCommand extends Subcommand {
         Lab lab = hunt.task().lab();
         List<Bug> bugs = Bug.all(equipment.kit(), lab);
         if (bugs.isEmpty()) {
-            throw new UsageError("the lab " + lab + " has no mutants, so there are no bugs to deal out");
+            throw new UsageError(
+                    "the lab " + lab + " has no mutants for its graded tasks, so there are no bugs to deal out");
         }
         if (Files.notExists(equipment.kit().bugs(lab))) {
             terminal.notice("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"

@@ -26,7 +26,8 @@ import java.util.Random;
 public record Bug(KnownMutant mutant, String source) {
 
     /**
-     * All that a kit has for a lab. Without a file of bugs, they are the mutants of the reference.
+     * All that a kit has for a lab, except in dropped tasks, whose checks do not run. Without a file of bugs, they
+     * are the mutants of the reference.
      *
      * @throws UsageError if one names no mutant, or does not fit the variant
      */
@@ -71,7 +72,9 @@ public record Bug(KnownMutant mutant, String source) {
             if (!mutant.lab().equals(lab)) {
                 throw bug.wrong("is a mutant of the lab " + mutant.lab());
             }
-            bugs.add(new Bug(mutant, planted(bug, variant)));
+            if (!lab.terms().drops(mutant.declared())) {
+                bugs.add(new Bug(mutant, planted(bug, variant)));
+            }
         });
         return bugs;
     }

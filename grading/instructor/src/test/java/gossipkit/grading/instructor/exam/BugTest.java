@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
@@ -28,6 +29,16 @@ class BugTest {
                 .extracting(Bug::source)
                 .hasSizeGreaterThanOrEqualTo(20)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void noBugIsInATaskThatTheCourseDrops() {
+        Lab shortened = CourseLabs.of("versions", "points: {merge: 50, delete: 0, restart: 0}");
+
+        assertThat(Bug.all(KIT, shortened))
+                .extracting(bug -> bug.mutant().declared())
+                .contains("compare", "merge")
+                .doesNotContain("delete", "restart");
     }
 
     @Test
