@@ -32,8 +32,9 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
     public Optional<String> repeatsInWords() {
         String checks = repeats.size() == 1 ? "1 more check fails" : repeats.size() + " more checks fail";
         String cause = rule().map(rule -> " on rule " + rule).orElse(" in the same way");
+        String which = repeats.size() == 1 ? ", with" : ", at least one with";
         String symptom = mistakeOfRepeatsOnly()
-                .map(name -> ", with a symptom of the classic mistake \"" + name + "\"")
+                .map(name -> which + " a symptom of the classic mistake \"" + name + "\", which prevents a pass")
                 .orElse("");
         return Optional.of(checks + cause + symptom).filter(words -> !repeats.isEmpty());
     }

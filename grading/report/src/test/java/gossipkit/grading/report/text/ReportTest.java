@@ -148,11 +148,12 @@ class ReportTest {
                 Points.ZERO,
                 List.of(
                         check("leave.a", true, Outcome.FAILED, plain),
-                        check("leave.b", false, Outcome.FAILED, symptom))));
+                        check("leave.b", false, Outcome.FAILED, symptom),
+                        check("leave.c", false, Outcome.FAILED, plain))));
 
         assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
-                .containsIgnoringWhitespaces(
-                        "1 more check fails on rule P4, with a symptom of the classic mistake \"no relays (A)\": leave.b");
+                .containsIgnoringWhitespaces("2 more checks fail on rule P4, at least one with a symptom of the classic"
+                        + " mistake \"no relays (A)\", which prevents a pass: leave.b, leave.c");
     }
 
     @Test
