@@ -8,7 +8,9 @@ import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.endtoend.releases.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
@@ -141,14 +143,39 @@ class CourseTest {
     @Tag("weekly")
     void inAHuntOfAShortLabAnUntouchedClassLosesPointsAndIsNotMended(String settings) throws Exception {
         write("course/course.yaml", "labs: {versions: {" + settings + "}}");
-        write("roster.csv", "Name\nada\nbob\ncy\ndi\n");
-        Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
-        String hunt = "hunt exam --lab versions --roster roster.csv --hidden-seed " + seed.getFileName();
-        kit(0, hunt);
+        String hunt = dealHunt();
 
         assertThat(kit(0, hunt + " --mark exam/learners").lines().filter(line -> line.matches("(ada|bob|cy|di): .*")))
                 .hasSize(4)
                 .allSatisfy(line -> assertThat(line).containsPattern("not mended: it gets \\d\\d?\\.\\d, and fails"));
+    }
+
+    @Test
+    @Tag("weekly")
+    void aHuntSaysSoIfTheChecksOfABugWereDroppedAfterItWasDealt() throws Exception {
+        String hunt = dealHunt();
+        write("course/course.yaml", "labs: {versions: {points: {merge: 50, delete: 0, restart: 0}}}");
+        String file = "/VersionedRegister.java";
+        for (String idle : List.of("ada", "di")) {
+            write("in/" + idle + file, Files.readString(folder.resolve("exam/learners/" + idle + file)));
+        }
+        Path variants = KitFolder.find().variants(Labs.of("versions"));
+        write("in/bob" + file, Files.readString(variants.resolve("compares-first" + file)));
+
+        assertThat(kit(0, hunt)).contains("different bugs in the kit: 24, in the graded tasks: 18");
+        assertThat(kit(0, hunt + " --mark in"))
+                .containsPattern("ada: 0.0, .*; not mended: ")
+                .containsPattern("(?m)bob: 50.0, .*; mended$")
+                .containsPattern("di: 50.0, .*; counts as mended, but no check of this course notices the bug");
+    }
+
+    /** Returns the command that has dealt it. With this secret, the bug of di is in the task delete. */
+    private String dealHunt() throws Exception {
+        write("roster.csv", "Name\nada\nbob\ncy\ndi\n");
+        Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
+        String hunt = "hunt exam --lab versions --roster roster.csv --hidden-seed " + seed.getFileName();
+        kit(0, hunt);
+        return hunt;
     }
 
     @Test

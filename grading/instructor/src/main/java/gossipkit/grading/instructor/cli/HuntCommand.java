@@ -91,10 +91,11 @@ final class HuntCommand extends Subcommand {
             terminal.notice("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"
                     + " whoever has seen the reference finds them by comparing");
         }
+        int inKit = Bug.all(equipment.kit(), Labs.whole(lab.id())).size();
         int now = hunt.deal(roster, bugs, seed.value());
         lab.terms().course().ifPresent(this::say);
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
-                + bugs.size());
+                + inKit + (inKit == bugs.size() ? "" : ", in the graded tasks: " + bugs.size()));
         say("for learners: " + hunt.learners() + ", a folder for each");
         say("who has which bug, only for you: " + hunt.key());
         return ExitStatus.OK;

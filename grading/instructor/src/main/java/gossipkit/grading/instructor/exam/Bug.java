@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 
 /**
  * A right class with one known mistake in it.
@@ -85,6 +87,12 @@ public record Bug(KnownMutant mutant, String source) {
             throw bug.wrong("must name a text that occurs exactly once in the variant");
         }
         return variant.replace(right, bug.get("wrong").text());
+    }
+
+    /** The class as a learner would hand it in for that lab without a change. */
+    public SubjectSources asSubmission(Lab lab) {
+        return new SubjectSources(
+                mutant.id(), lab, new TreeMap<>(Map.of(lab.exercise().file(), source)));
     }
 
     /** The source with its private methods in another order, so that a diff of two learners' files shows no bug. */

@@ -60,9 +60,23 @@ public record HuntMarker(
             notMended = reason(why);
         }
         Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
-        String reason = notShown.map("not shown: "::concat).orElse("shown") + "; "
-                + notMended.map("not mended: "::concat).orElse("mended") + graded;
-        return Score.of(score, reason);
+        String mending = notMended
+                .map("not mended: "::concat)
+                .orElseGet(() -> isMissedByChecks(bug)
+                        ? "counts as mended, but no check of this course notices the bug"
+                        : "mended");
+        return Score.of(score, notShown.map("not shown: "::concat).orElse("shown") + "; " + mending + graded);
+    }
+
+    /** A course may have dropped each check that notices a bug. Then a pass says nothing about a fix. */
+    private boolean isMissedByChecks(Bug bug) {
+        try {
+            return !grader.lab().terms().dropped().isEmpty()
+                    && whyNotFull(bug.asSubmission(grader.lab())).isEmpty();
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            return false;
+        }
     }
 
     private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {

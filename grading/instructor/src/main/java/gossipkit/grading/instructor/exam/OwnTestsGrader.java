@@ -21,9 +21,7 @@ import gossipkit.grading.mutation.KillsTable;
 import gossipkit.grading.report.owntests.MutantPoints;
 import gossipkit.grading.report.owntests.OwnTestsReport;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -114,8 +112,7 @@ public final class OwnTestsGrader {
      * @throws Ungradable if no test can run
      */
     TestResults tryOn(SubjectSources sources, Bug bug, long seed, IsolatedTests isolated) throws Ungradable {
-        SubjectSources mistaken = new SubjectSources(
-                bug.mutant().id(), lab, new TreeMap<>(Map.of(lab.exercise().file(), bug.source())));
+        SubjectSources mistaken = bug.asSubmission(lab);
         return TestRunner.run(
                 sources,
                 () -> implementations.bench(List.of(mistaken), Bug.original(kit, lab)),

@@ -6,16 +6,13 @@ import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.instructor.exam.Bug;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Checks for {@code kit verify} that each bug of a lab's hunt applies to its variant, and fails its task. */
@@ -58,8 +55,9 @@ final class HuntReview {
         String item = bug.mutant().declared();
         try {
             // A hunt reorders the private methods. Only a source without errors allows that, so compile it first.
-            equipment.subjects().compile(sources(bug, bug.source()));
-            try (LoadedSubject subject = equipment.subjects().load(sources(bug, bug.rearranged(SEED)))) {
+            equipment.subjects().compile(bug.asSubmission(lab));
+            Bug dealt = new Bug(bug.mutant(), bug.rearranged(SEED));
+            try (LoadedSubject subject = equipment.subjects().load(dealt.asSubmission(lab))) {
                 List<CheckInfo> checks = grader.catalogue().of(lab.item(item).orElseThrow());
                 return grader.firstKiller(subject, SEED, checks).isEmpty()
                         ? Optional.of("with this bug, the variant passes the task " + item)
@@ -69,10 +67,5 @@ final class HuntReview {
             why.requireSubjectAtFault();
             return why.reason().lines().findFirst().map(first -> "with this bug: " + first);
         }
-    }
-
-    private SubjectSources sources(Bug bug, String text) {
-        return new SubjectSources(
-                bug.mutant().id(), lab, new TreeMap<>(Map.of(lab.exercise().file(), text)));
     }
 }

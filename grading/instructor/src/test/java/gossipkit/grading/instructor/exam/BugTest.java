@@ -9,8 +9,6 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,8 +51,7 @@ class BugTest {
     }
 
     private static SubjectSources sources(Bug bug) {
-        Lab lab = bug.mutant().lab();
-        return new SubjectSources(
-                bug.mutant().id(), lab, new TreeMap<>(Map.of(lab.exercise().file(), bug.rearranged(1))));
+        return new Bug(bug.mutant(), bug.rearranged(1))
+                .asSubmission(bug.mutant().lab());
     }
 }
