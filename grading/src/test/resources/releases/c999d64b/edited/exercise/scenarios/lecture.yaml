@@ -1,3 +1,0 @@
-strategy: push-pull
-nodes: 25
-for: 12s

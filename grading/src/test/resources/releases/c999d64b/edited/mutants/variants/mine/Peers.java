@@ -1,6 +1,0 @@
-package gossipkit.exercise.swim;
-
-import gossipkit.swim.Address;
-import java.util.List;
-
-record Peers(List<Address> addresses) {}
