@@ -9,7 +9,7 @@
   <parent>
     <groupId>gossipkit</groupId>
     <artifactId>gossipkit</artifactId>
-    <version>1.9.0</version>
+    <version>2.0.0</version>
     <relativePath>PARENT/pom.xml</relativePath>
   </parent>
 
