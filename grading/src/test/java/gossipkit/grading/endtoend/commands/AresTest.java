@@ -3,7 +3,7 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

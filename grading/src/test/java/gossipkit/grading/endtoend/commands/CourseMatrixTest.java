@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.endtoend.install.Machine;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.nio.file.Path;
 import java.util.List;

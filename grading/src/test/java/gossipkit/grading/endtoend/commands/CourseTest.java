@@ -11,7 +11,7 @@ import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

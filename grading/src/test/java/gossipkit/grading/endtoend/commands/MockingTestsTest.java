@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

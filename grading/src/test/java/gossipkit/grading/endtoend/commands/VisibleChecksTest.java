@@ -9,7 +9,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

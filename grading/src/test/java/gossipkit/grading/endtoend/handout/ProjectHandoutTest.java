@@ -6,7 +6,7 @@ import com.github.difflib.DiffUtils;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.difflib.UnifiedDiffUtils;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.importer.PlainJunit;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.submission.Archives;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

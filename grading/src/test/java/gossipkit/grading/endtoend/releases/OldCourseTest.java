@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

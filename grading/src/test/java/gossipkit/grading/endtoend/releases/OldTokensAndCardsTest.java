@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The tokens and cards of earlier releases still work. */
 @Tag("slow")
 @Tag("long")
-class OldCommandsTest {
+class OldTokensAndCardsTest {
 
     /** Every token is parsed. Most differ between releases only in their generation, so each run is replayed once. */
     static Stream<Arguments> tokens() {
