@@ -172,7 +172,7 @@ class ModuleRulesTest {
     static void onlyTheBatchKnowsOfADatabase(JavaClasses kit) {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("gossipkit.grading.instructor.batch", "gossipkit.grading.instructor.compat")
+                .resideOutsideOfPackage("gossipkit.grading.instructor.batch")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

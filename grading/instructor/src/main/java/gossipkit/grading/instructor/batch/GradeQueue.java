@@ -126,7 +126,7 @@ public final class GradeQueue implements AutoCloseable {
      * The kind of task for the scheduler, one for each suite, hidden seed and Java release: workers take only what
      * their own checks are for, what they know the seed of, and what their JDK can compile.
      */
-    public static String taskName(String suite, Optional<String> fingerprint, JavaRelease java) {
+    static String taskName(String suite, Optional<String> fingerprint, JavaRelease java) {
         return "grade-" + suite + fingerprint.map("-"::concat).orElse("") + java.suffix();
     }
 
@@ -135,12 +135,12 @@ public final class GradeQueue implements AutoCloseable {
     }
 
     /** The connections, which stay this queue's to close. */
-    public DataSource database() {
+    DataSource database() {
         return database;
     }
 
     /** Runs a statement, and returns the rows of its result, if it has one. */
-    public List<List<String>> execute(String sql, Object... values) throws SQLException {
+    List<List<String>> execute(String sql, Object... values) throws SQLException {
         try (Connection connection = database.getConnection();
                 PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int index = 0; index < values.length; index++) {
@@ -168,7 +168,7 @@ public final class GradeQueue implements AutoCloseable {
     }
 
     /** Repeats statements while the server is away. */
-    public QueueRetry retry(Consumer<String> notices) {
+    QueueRetry retry(Consumer<String> notices) {
         return new QueueRetry(address, QueueRetry.OUTAGE_MAX, notices);
     }
 

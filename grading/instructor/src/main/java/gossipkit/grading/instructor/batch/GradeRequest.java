@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
@@ -30,15 +29,8 @@ public record GradeRequest(
         Optional<String> mutants,
         List<String> dropped,
         JavaRelease java,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byPage,
+        boolean byPage,
         SortedMap<String, String> failures) {
-
-    /** Jobs of earlier releases of the kit may lack the components from {@code dropped} on. */
-    public GradeRequest {
-        dropped = dropped == null ? List.of() : dropped;
-        java = java == null ? JavaRelease.DEFAULT : java;
-        failures = failures == null ? new TreeMap<>() : failures;
-    }
 
     /** A request that no worker has tried yet. */
     public GradeRequest(
@@ -65,7 +57,7 @@ public record GradeRequest(
     }
 
     /** The lab that a request with those components grades. */
-    public static Lab labToGrade(String lab, List<String> dropped, JavaRelease java, boolean byPage) {
+    static Lab labToGrade(String lab, List<String> dropped, JavaRelease java, boolean byPage) {
         return Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
     }
 

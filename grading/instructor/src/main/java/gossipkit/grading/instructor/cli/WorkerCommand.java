@@ -9,10 +9,10 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.JobAdoption;
 import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
-import gossipkit.grading.instructor.compat.EarlierQueue;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,11 +71,11 @@ final class WorkerCommand extends Subcommand {
             terminal.notice("it grades batches with public seeds"
                     + hidden.map(seed -> " and with the seed " + seed)
                             .orElse("; batches with a hidden seed need --hidden-seed"));
-            EarlierQueue earlier = new EarlierQueue(open, terminal::notice);
+            JobAdoption adoption = new JobAdoption(open, terminal::notice);
             if (adopt) {
-                earlier.adoptJobs();
+                adoption.adoptJobs();
             } else {
-                earlier.tellOfJobs();
+                adoption.tellOfJobs();
             }
             new CountDownLatch(1).await();
             return ExitStatus.OK;

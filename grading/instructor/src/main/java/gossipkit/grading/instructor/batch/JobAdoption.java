@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.compat;
+package gossipkit.grading.instructor.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,12 +11,6 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.instructor.batch.GradeKey;
-import gossipkit.grading.instructor.batch.GradeQueue;
-import gossipkit.grading.instructor.batch.GradeRequest;
-import gossipkit.grading.instructor.batch.Graders;
-import gossipkit.grading.instructor.batch.Job;
-import gossipkit.grading.instructor.batch.JobKind;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,22 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Reports the grades and jobs that other kit versions left in the grading queue, and can take over those jobs. */
-public final class EarlierQueue {
-
-    private static final String LEGACY_TABLE = "gossipkit_grades";
-    private static final String IS_READABLE = "select 1 where has_table_privilege(to_regclass(?), 'select')";
-
-    /**
-     * Finds a grade by another version of the checks ("suite") that this version has not redone. Versions may hash a
-     * submission differently, so while this version has no grades at all, any submission's grade counts.
-     */
-    private static final String OUTDATED = """
-            select 1 from %s earlier where suite_hash <> all (?) and report is not null and not exists (
-              select from gossipkit_reports where suite_hash = any (?) and submission_hash = earlier.submission_hash)
-            and (submission_hash = any (?) or not exists (select from gossipkit_reports where suite_hash = any (?)))
-            limit 1
-            """;
+/** Takes over the jobs that other versions of the kit left in the queue. No other class reads their formats. */
+public final class JobAdoption {
 
     /** Lists other versions' jobs that no worker has taken, or whose worker has been silent for a minute. */
     private static final String WAITING = """
@@ -61,31 +41,9 @@ public final class EarlierQueue {
     private final String suite = Fingerprint.ofSuite();
 
     /** @param queue the caller must close it */
-    public EarlierQueue(GradeQueue queue, Consumer<String> notices) {
+    public JobAdoption(GradeQueue queue, Consumer<String> notices) {
         this.queue = queue;
         this.notices = notices;
-    }
-
-    /** Wraps the graders so that they first report any outdated grades of the submissions in the queue. */
-    public Graders announcing(Graders graders) {
-        return (jobs, answers) -> {
-            queue.retry(notices).run(() -> reportOutdatedGrades(jobs));
-            graders.grade(jobs, answers);
-        };
-    }
-
-    private void reportOutdatedGrades(List<Job> jobs) throws SQLException {
-        String[] hashes = jobs.stream().map(job -> job.key().sources()).toArray(String[]::new);
-        String[] suites =
-                Labs.names().stream().map(lab -> Fingerprint.ofSuite(lab, true)).toArray(String[]::new);
-        for (String table : List.of(LEGACY_TABLE, "gossipkit_reports")) {
-            if (!queue.execute(IS_READABLE, table).isEmpty()
-                    && !queue.execute(OUTDATED.formatted(table), suites, suites, hashes, suites)
-                            .isEmpty()) {
-                notices.accept("the table " + table + " has grades from another version of the kit or of its checks:"
-                        + " grading the submissions again");
-            }
-        }
     }
 
     /** Gives a notice if the queue has waiting jobs that no worker of this version takes. */
@@ -133,7 +91,7 @@ public final class EarlierQueue {
         return true;
     }
 
-    /** Jobs of the first release name no lab, and hold a hidden seed as its number. */
+    /** Reads a job of any release. Older ones lack components, and those of the first release name no lab. */
     private Optional<GradeRequest> parseRequest(String data) {
         JsonNode job;
         JavaRelease java;
@@ -151,13 +109,10 @@ public final class EarlierQueue {
         if (files.isEmpty() || !Labs.has(lab)) {
             return Optional.empty();
         }
-        JsonNode oldSeed = job.at("/key/seed");
-        long number = oldSeed.path("value").asLong();
-        Seed seed = oldSeed.path("hidden").asBoolean()
-                ? new Seed(
-                        number, Seed.hidden("the seed is the number " + number).fingerprint())
-                : new Seed(
-                        number, Optional.ofNullable(oldSeed.path("fingerprint").textValue()));
+        // The first release stored even a hidden seed as its number, which --seed gives again.
+        Seed seed = new Seed(
+                job.at("/key/seed/value").asLong(),
+                Optional.ofNullable(job.at("/key/seed/fingerprint").textValue()));
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();
