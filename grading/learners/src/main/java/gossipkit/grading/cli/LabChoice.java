@@ -1,6 +1,5 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.LegacyReplay;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -11,6 +10,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.replay.TokenMigration;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +160,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
 
     private boolean fits(Token token, Lab lab) {
         return check(lab, token.checkId())
-                .filter(check -> LegacyReplay.fits(token, check))
+                .filter(check -> TokenMigration.fits(token, check))
                 .isPresent();
     }
 

@@ -1,6 +1,5 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.compat.LegacyReplay;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
@@ -9,6 +8,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.replay.TokenMigration;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,16 +44,16 @@ record ReplayTarget(
         Subject subject = named.map(one -> labs.forRun(one, checkId, given))
                 .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
         requireCheckInLab(subject.lab(), checkId, run);
-        Optional<LegacyReplay> legacy = LegacyReplay.of(run, equipment.checks().apply(subject.lab()));
-        if (legacy.isPresent()) {
-            ErrorLine.notice(legacy.get().notice(), labs.err());
-            ReplayTarget translated = of(labs, legacy.get().run(), Optional.of(subject), ownSeed || given.isPresent());
+        Optional<TokenMigration> migrated = TokenMigration.of(run, equipment.checks().apply(subject.lab()));
+        if (migrated.isPresent()) {
+            ErrorLine.notice(migrated.get().notice(), labs.err());
+            ReplayTarget translated = of(labs, migrated.get().run(), Optional.of(subject), ownSeed || given.isPresent());
             return new ReplayTarget(
                     subject,
                     translated.tokens(),
                     translated.check(),
                     translated.remembered(),
-                    legacy.get().seed());
+                    migrated.get().seed());
         }
         if (given.isPresent()) {
             return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);

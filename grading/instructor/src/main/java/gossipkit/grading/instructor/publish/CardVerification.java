@@ -15,7 +15,6 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
-import gossipkit.grading.instructor.compat.EarlierCard;
 import gossipkit.grading.mutation.MutantRun;
 import java.util.ArrayList;
 import java.util.List;

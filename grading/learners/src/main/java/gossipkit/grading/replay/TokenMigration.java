@@ -1,4 +1,4 @@
-package gossipkit.grading.compat;
+package gossipkit.grading.replay;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -15,14 +15,14 @@ import java.util.Optional;
  * @param seed the seed of the old token, if {@code run} is a check name that stands in for it
  * @param notice tells the user what runs instead
  */
-public record LegacyReplay(String run, Optional<Long> seed, String notice) {
+public record TokenMigration(String run, Optional<Long> seed, String notice) {
 
     /** Empty if the run needs no translation. Throws a {@link UsageError} if its check is gone, with no successor. */
-    public static Optional<LegacyReplay> of(String run, CheckCatalogue checks) {
+    public static Optional<TokenMigration> of(String run, CheckCatalogue checks) {
         return of(run, checks, WithdrawnCheck.all());
     }
 
-    static Optional<LegacyReplay> of(String run, CheckCatalogue checks, List<WithdrawnCheck> withdrawn) {
+    static Optional<TokenMigration> of(String run, CheckCatalogue checks, List<WithdrawnCheck> withdrawn) {
         Optional<Token> token = run.indexOf(Token.SEPARATOR) < 0 ? Optional.empty() : Optional.of(Token.parse(run));
         String id = token.map(Token::checkId).orElse(run);
         Optional<CheckInfo> current = checks.check(id);
@@ -37,7 +37,7 @@ public record LegacyReplay(String run, Optional<Long> seed, String notice) {
                 .map(check -> onSuccessor(check, token, checks));
     }
 
-    private static LegacyReplay onSuccessor(WithdrawnCheck check, Optional<Token> token, CheckCatalogue checks) {
+    private static TokenMigration onSuccessor(WithdrawnCheck check, Optional<Token> token, CheckCatalogue checks) {
         String what = "the check " + check.id()
                 + (check.isRenamed() ? " was renamed" : " was withdrawn (" + check.reason() + ")");
         CheckInfo successor = check.successor()
@@ -45,15 +45,15 @@ public record LegacyReplay(String run, Optional<Long> seed, String notice) {
                 .orElseThrow(() -> new UsageError(what + ", and no check replaces it: grade again for new tokens"));
         return token.filter(old -> check.isRenamed() && fits(old, successor))
                 .map(old -> new Token(successor.id(), old.seed(), old.sample()))
-                .map(renamed -> new LegacyReplay(
+                .map(renamed -> new TokenMigration(
                         renamed.toString(), Optional.empty(), what + ": replaying the run on " + successor.id()))
                 .orElseGet(() -> runCheckAnew(successor.id(), token, what));
     }
 
     /** The token's arguments do not fit the check, so the check must find a failing run of its own. */
-    private static LegacyReplay runCheckAnew(String id, Optional<Token> token, String why) {
+    private static TokenMigration runCheckAnew(String id, Optional<Token> token, String why) {
         String seed = token.map(old -> " with seed " + old.seed()).orElse("");
-        return new LegacyReplay(id, token.map(Token::seed), why + ": running " + id + seed + " instead");
+        return new TokenMigration(id, token.map(Token::seed), why + ": running " + id + seed + " instead");
     }
 
     /** Whether the check takes the arguments of that token. */

@@ -1,2 +1,2 @@
 /** Translates the replay tokens of earlier releases. */
-package gossipkit.grading.compat;
+package gossipkit.grading.replay;

@@ -1,4 +1,4 @@
-package gossipkit.grading.compat;
+package gossipkit.grading.replay;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.compat;
+package gossipkit.grading.instructor.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lab's {@link gossipkit.grading.instructor.publish.Card} (its JSON description for a learning platform) from another
+ * A lab's {@link Card} (its JSON description for a learning platform) from another
  * version of the kit. Such a card is valid if each of its claims still holds, even if this kit has more.
  */
 public final class EarlierCard {

@@ -1,4 +1,4 @@
-package gossipkit.grading.compat;
+package gossipkit.grading.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LegacyReplayTest {
+class TokenMigrationTest {
 
     private static final String CURRENT = "leave.current";
     private static final List<WithdrawnCheck> WITHDRAWN = List.of(
@@ -31,8 +31,8 @@ class LegacyReplayTest {
         }
     }
 
-    private static Optional<LegacyReplay> of(Object run) {
-        return LegacyReplay.of(run.toString(), Swim.checks(Current.class), WITHDRAWN);
+    private static Optional<TokenMigration> of(Object run) {
+        return TokenMigration.of(run.toString(), Swim.checks(Current.class), WITHDRAWN);
     }
 
     @Test
@@ -50,7 +50,7 @@ class LegacyReplayTest {
     @Test
     void argumentsThatMeanSomethingElseAreNotReplayed() {
         assertThat(of(new Token("leave.narrow", 5, "[3]")))
-                .contains(new LegacyReplay(
+                .contains(new TokenMigration(
                         CURRENT,
                         Optional.of(5L),
                         "the check leave.narrow was withdrawn (it was too narrow): running leave.current with seed 5"
@@ -59,7 +59,7 @@ class LegacyReplayTest {
 
     @Test
     void aCheckWithOtherParametersRunsWithTheSeedOfTheToken() {
-        LegacyReplay run = of(new Token(CURRENT, 9, "[3,true]")).orElseThrow();
+        TokenMigration run = of(new Token(CURRENT, 9, "[3,true]")).orElseThrow();
 
         assertThat(run.run()).isEqualTo(CURRENT);
         assertThat(run.seed()).contains(9L);
@@ -81,7 +81,7 @@ class LegacyReplayTest {
                 .filteredOn(
                         check -> check.lab().equals("swim") && check.successor().isPresent())
                 .isNotEmpty()
-                .allSatisfy(check -> assertThat(LegacyReplay.of(new Token(check.id(), 1, "[]").toString(), checks))
+                .allSatisfy(check -> assertThat(TokenMigration.of(new Token(check.id(), 1, "[]").toString(), checks))
                         .map(run -> run.run().split("~")[0])
                         .isEqualTo(check.successor()));
     }
