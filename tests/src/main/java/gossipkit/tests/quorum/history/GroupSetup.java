@@ -107,15 +107,12 @@ final class GroupSetup {
         return Certificates.issue(group.name(), address(who), serial, Certificates.USUAL_EXPIRY);
     }
 
-    /** Returns the calls that the moves make on node1. A {@link Row.Repeat} makes a series of the move after it. */
+    /** Returns the calls that the moves make on node1. */
     History history() {
         List<Call> calls = new ArrayList<>();
-        Move before = null;
         for (Move move : moves) {
-            Move whole = before instanceof Row.Repeat repeat ? new Series(move, repeat.each(), repeat.times()) : move;
-            (whole instanceof Series ? whole.parts() : List.of(whole))
+            (move instanceof Series ? move.parts() : List.of(move))
                     .forEach(part -> call(part).ifPresent(calls::add));
-            before = move;
         }
         return new History(group, own, calls);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MoveTest {
 
     private static History ofRows(Row... rows) {
-        return new GroupSetup(Stream.of(rows).map(Move::ofRow).toList()).history();
+        return new GroupSetup(Row.history(List.of(rows))).history();
     }
 
     private static Row setting(String type, int who, long value) {
@@ -35,8 +35,11 @@ class MoveTest {
 
     @Test
     void thePayloadsOfEarlierReleasesKeepTheirMeaning() {
-        assertThat(Stream.of(1, 4, 17, -1, -3, -4, -7)
-                        .map(code -> Move.ofRow(new Row("ECHO", 2, 1, 2, 0, code, Credential.USUAL))))
+        List<Row> rows = Stream.of(1, 4, 17, -1, -3, -4, -7)
+                .map(code -> new Row("ECHO", 2, 1, 2, 0, code, Credential.USUAL))
+                .toList();
+
+        assertThat(Row.history(rows))
                 .containsExactlyElementsOf(Stream.of(
                                 Payload.Y,
                                 Payload.EMPTY,

@@ -79,6 +79,9 @@ public final class SampleJson {
     }
 
     private static Object argument(JsonNode value, JavaType type) throws IOException {
+        if (RowHistory.isOne(value, type)) {
+            return RowHistory.read(value, type, MAPPER);
+        }
         if (!type.hasRawClass(Optional.class)) {
             return MAPPER.readValue(MAPPER.treeAsTokens(value), type);
         }

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells Jackson how to write the steps (actions) of a history in a replay token. A record of a sealed interface becomes
- * its name and components: {@code ["Claim",2,"SUSPECT"]}. Any other becomes its components alone. Older tokens lack the
- * name; the interface's static method {@code ofRow} converts those steps.
+ * its name and components: {@code ["Claim",2,"SUSPECT"]}. Any other becomes its components alone.
  */
 final class StepJsonFormat extends JacksonAnnotationIntrospector {
 
@@ -52,6 +51,14 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
 
     private static boolean isWrittenWithName(Class<?> type) {
         return type.isRecord() && Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
+    }
+
+    /** The record of that type that a written step names. */
+    static Optional<Class<?>> kindOf(JsonNode step, Class<?> type) {
+        return recordsOf(type)
+                .filter(one -> one.isRecord()
+                        && one.getSimpleName().equals(step.path(0).asText()))
+                .findFirst();
     }
 
     private static Stream<Class<?>> recordsOf(Class<?> type) {
@@ -90,12 +97,9 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
         @Override
         public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
             JsonNode json = context.readTree(in);
-            Optional<Class<?>> named = recordsOf(type)
-                    .filter(one -> one.isRecord()
-                            && one.getSimpleName().equals(json.path(0).asText()))
-                    .findFirst();
             try {
-                return named.isPresent() ? readStep(named.get(), (ArrayNode) json, context) : ofRow(json, context);
+                Class<?> kind = kindOf(json, type).orElseThrow(() -> new IllegalArgumentException("another name"));
+                return readStep(kind, (ArrayNode) json, context);
             } catch (ReflectiveOperationException | IllegalArgumentException e) {
                 throw JsonMappingException.from(in, "no " + type.getSimpleName(), e);
             }
@@ -117,16 +121,6 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
                     Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
             return constructor.newInstance(values);
-        }
-
-        private Object ofRow(JsonNode json, DeserializationContext context)
-                throws IOException, ReflectiveOperationException {
-            Method ofRow = Stream.of(type.getDeclaredMethods())
-                    .filter(method -> method.getName().equals("ofRow") && method.getParameterCount() == 1)
-                    .findFirst()
-                    .orElseThrow(NoSuchMethodException::new);
-            ofRow.setAccessible(true);
-            return ofRow.invoke(null, context.readTreeAsValue(json, ofRow.getParameterTypes()[0]));
         }
     }
 }

@@ -10,14 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class StepJsonFormatTest {
 
-    private sealed interface Step {
-
-        static Step ofRow(Row row) {
-            return row.kind().equals("TICK") ? new Tick() : new Claim(row.who(), List.of());
-        }
-    }
-
-    private record Row(String kind, int who) {}
+    private sealed interface Step {}
 
     private record Tick() implements Step {}
 
@@ -38,9 +31,10 @@ class StepJsonFormatTest {
     }
 
     @Test
-    void rowsOfEarlierReleasesBecomeSteps() {
-        assertThat(SampleJson.read("[[[\"TICK\",0],[\"CLAIM\",3]]]", CHECK))
-                .containsExactly(List.of(new Tick(), new Claim(3, List.of())));
+    void aStepOfAnotherNameDoesNotFit() {
+        assertThatThrownBy(() -> SampleJson.read("[[[\"TICK\",0]]]", CHECK)).isInstanceOf(UsageError.class);
+        assertThatThrownBy(() -> SampleJson.read("[[[\"Tick\"],[\"Tock\"]]]", CHECK))
+                .isInstanceOf(UsageError.class);
     }
 
     @Test
