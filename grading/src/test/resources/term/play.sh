@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Plays one chapter of the term in the current folder, which is empty: play.sh CHAPTER_FILE RECORD_FOLDER
-# KIT is the unpacked zip that plays. OLDEST is the unpacked zip of 1.3.0.
+# KIT is the unpacked zip that plays.
 # A failing command outside a step ends the chapter, and fails the test.
 set -eu
 record=$2
@@ -17,7 +17,7 @@ kit() {
 }
 
 # step NAME EXIT_CODE COMMAND...: records the exit code and the output. EXIT_CODE is what the current kit must give, so
-# that a mistake in a step cannot pass for an agreement of all kits.
+# that a mistake in a step cannot pass for an agreement of both kits.
 step() {
   local status=0
   last_step=$record/steps/$1

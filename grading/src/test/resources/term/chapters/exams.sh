@@ -1,5 +1,5 @@
 # A teacher sets the exams.
-step viva 0 kit viva "$OLDEST/mutants/variants/rumour/asks-first"
+step viva 0 kit viva "$KIT/mutants/variants/rumour/asks-first"
 uncompilable in/7001
 step viva-wrong-lab 2 kit viva --class in --lab versions --hidden-seed seed.txt --out viva
 

@@ -14,7 +14,6 @@ step hidden-seed-twice 2 kit hidden-seed --out new-seed.txt
 step course-new 0 kit course new course
 keep course
 step course-check 0 kit course check --course course
-step upgrade 0 kit upgrade --dry-run course
 cp roster.csv course
 step course-misplaced-roster 2 kit course check --course course
 course misspelt 'pasMark: 50'

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A wrong result of a release, which this kit need not repeat.
+ * A result of the last release that this kit changes on purpose.
  *
  * @param what as in a {@link Difference}, where a star stands for any text
  */
-record Correction(String step, String release, String what, String why) {
+record Correction(String step, String what, String why) {
 
     static List<Correction> readAll(Path table) {
         return TextFile.read(table)
@@ -26,14 +26,12 @@ record Correction(String step, String release, String what, String why) {
 
     boolean covers(Difference difference) {
         String pattern = Stream.of(what.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-        return step.equals(difference.step())
-                && release.equals(difference.release())
-                && difference.what().matches(pattern);
+        return step.equals(difference.step()) && difference.what().matches(pattern);
     }
 
     private static Correction parse(String line) {
         String[] cells = line.split(" *\\| *");
-        assertThat(cells).as("step | release | what differs | why").hasSize(4).doesNotContain("");
-        return new Correction(cells[0], cells[1], cells[2], cells[3]);
+        assertThat(cells).as("step | what differs | why").hasSize(3).doesNotContain("");
+        return new Correction(cells[0], cells[1], cells[2]);
     }
 }

@@ -22,19 +22,15 @@ import java.util.stream.Stream;
  * @param steps by name
  * @param commands the arguments of each call of the kit
  */
-record PlayedTerm(String version, Map<String, PlayedStep> steps, List<String> commands) {
+record PlayedTerm(Map<String, PlayedStep> steps, List<String> commands) {
 
     static final Path SCRIPT = Checkout.path("grading/src/test/resources/term");
 
-    /**
-     * Plays each chapter, unless the same zip has played the same script on this JDK before.
-     *
-     * @param oldest the unpacked zip of 1.3.0
-     */
-    static PlayedTerm play(KitZip zip, Path oldest, Path scratch) throws Exception {
+    /** Plays each chapter, unless the same zip has played the same script on this JDK before. */
+    static PlayedTerm play(KitZip zip, Path scratch) throws Exception {
         Path kit = zip.unpack(scratch);
         Path records = Files.createDirectories(KitZip.CACHE.resolve(zip.version()));
-        PlayedTerm term = new PlayedTerm(zip.version(), new TreeMap<>(), new ArrayList<>());
+        PlayedTerm term = new PlayedTerm(new TreeMap<>(), new ArrayList<>());
         for (Path chapter : CodeSources.filesIn(SCRIPT.resolve("chapters")).values()) {
             Path record = records.resolve(chapter.getFileName() + "-" + cacheKey(zip, chapter));
             if (!Files.exists(record)) {
@@ -45,7 +41,6 @@ record PlayedTerm(String version, Map<String, PlayedStep> steps, List<String> co
                 bash.environment().clear();
                 bash.environment().put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
                 bash.environment().put("KIT", kit.toString());
-                bash.environment().put("OLDEST", oldest.toString());
                 LoggedProcess.run(bash);
                 Files.move(unfinished, record);
             }
@@ -59,7 +54,7 @@ record PlayedTerm(String version, Map<String, PlayedStep> steps, List<String> co
         List<Difference> differences = new ArrayList<>();
         for (String step : steps.keySet()) {
             for (String change : steps.get(step).changesTo(newer.steps.get(step))) {
-                differences.add(new Difference(step, version, change));
+                differences.add(new Difference(step, change));
             }
         }
         return differences;
