@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -82,14 +84,16 @@ class FailingReferenceTest {
     }
 
     @Test
-    void aPackageIsCheckedInTheSandboxWithItsHiddenSeed(@TempDir Path out) throws IOException {
+    void aPackageIsCheckedInTheSandboxWithItsHiddenSeed(@TempDir Path out, @TempDir Path home) throws IOException {
         writeLab(25);
+        String secret = "the-secret-of-this-term";
+        Path file = Files.writeString(Files.createTempFile(home, "seed", ".txt"), secret);
 
-        Program.Result refused = kit("package", "shell", "--lab=lamp", "--hidden-seed=918273645", "--out=" + out);
+        Program.Result refused = kit("package", "shell", "--lab=lamp", "--hidden-seed=" + file, "--out=" + out);
 
         assertThat(refused.output())
                 .contains("with this course and the hidden seed", "light.floods fails", "out of memory")
-                .doesNotContain("918273645");
+                .doesNotContain(secret, Long.toString(Seed.hidden(secret).value()));
         assertThat(refused.status()).isEqualTo(2);
         assertThat(out).isEmptyDirectory();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.EarlySpecimens.Failing;
 import gossipkit.grading.cli.EarlySpecimens.SmallNumbers;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Token;
@@ -67,11 +68,13 @@ class EarlyFailureTest {
     @Test
     void aHiddenSeedStaysHidden() throws IOException {
         folder.answerNothing();
+        String secret = "the-secret-of-this-term";
+        Path file = Files.writeString(Files.createTempFile(root, "seed", ".txt"), secret);
 
-        assertThat(folder.runOnTerminal("grade --task hear --hidden-seed 8675309")
+        assertThat(folder.runOnTerminal("grade --task hear --hidden-seed " + file)
                         .err())
                 .contains(CHECK + "  FAILED")
-                .doesNotContain("8675309", "~");
+                .doesNotContain(secret, Long.toString(Seed.hidden(secret).value()), "~");
     }
 
     @Test
