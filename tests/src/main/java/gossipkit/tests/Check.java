@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /**
  * One check of a lab: a jqwik property or example, or a test of JUnit Jupiter, in a class marked {@link Checks}. A test
@@ -34,4 +35,11 @@ public @interface Check {
 
     /** Whether it is essential although the lab's card does not say so: if it fails, its item scores 0. */
     boolean essential() default false;
+
+    /**
+     * Whether the kit may call this built-in property directly, although it has generators of its own. They never call
+     * the tested class, and a replay token can hold their values.
+     */
+    @API(status = API.Status.INTERNAL)
+    boolean direct() default false;
 }

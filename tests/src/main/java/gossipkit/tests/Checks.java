@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /** The class holds checks, usually those of one item. */
 @Retention(RetentionPolicy.RUNTIME)
@@ -15,4 +16,11 @@ public @interface Checks {
 
     /** The id of the item that the checks count for, as in the lab's card. Without it, each names its {@link Check#task}. */
     String value() default "";
+
+    /**
+     * Whether the class comes with the kit; ignored in a course. Its properties expect any wrong answer, so an exception
+     * in one is the kit's fault and gives no score. Its fields and its harness need none of jqwik's lifecycle.
+     */
+    @API(status = API.Status.INTERNAL)
+    boolean builtIn() default false;
 }

@@ -24,7 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 3: over links that are not in the tree go ids only. */
-@Checks("announcements")
+@Checks(value = "announcements", builtIn = true)
 public class AnnouncementsChecks {
 
     private static final Duration DELAY = BroadcastSettings.defaults().announceDelay();

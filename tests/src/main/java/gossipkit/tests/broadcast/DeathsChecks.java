@@ -15,7 +15,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 7: members die, and the others hear every message all the same. */
-@Checks("deaths")
+@Checks(value = "deaths", builtIn = true)
 public class DeathsChecks {
 
     /** Announcements that outrun the tree: links are then in use in one direction, as the rules allow for a while. */
@@ -61,7 +61,9 @@ public class DeathsChecks {
     }
 
     @Property(tries = 25)
-    @Check(rules = {"F1", "F3", "F4"})
+    @Check(
+            rules = {"F1", "F3", "F4"},
+            direct = true)
     void whateverHappensTheLivingHearAndATreeIsLeft(
             @ForAll("graphs") Graph graph, @ForAll("incidents") List<Incident> incidents) {
         BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", graph, BRISK);

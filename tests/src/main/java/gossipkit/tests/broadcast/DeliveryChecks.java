@@ -31,7 +31,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 1: what one member says, all hear once. */
-@Checks("delivery")
+@Checks(value = "delivery", builtIn = true)
 public class DeliveryChecks {
 
     private static final Bytes HELLO = Bytes.of((byte) 1);
@@ -176,7 +176,9 @@ public class DeliveryChecks {
     }
 
     @Property(tries = 10)
-    @Check(rules = {"B2", "B3"})
+    @Check(
+            rules = {"B2", "B3"},
+            direct = true)
     void inAnyTreeAllHearWhatAnybodySays(
             @ForAll("parents") List<Integer> parents, @ForAll("speakers") List<Integer> speakers) {
         Graph tree = new Graph(parents, List.of(), List.of());

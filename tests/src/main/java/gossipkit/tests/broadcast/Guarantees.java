@@ -16,7 +16,7 @@ import net.jqwik.api.Example;
  * fails only if two of 1,100 random message numbers are equal, which has a probability below 1,100² / 2^65.
  * A holder of a message is a peer that has announced its id. A Graft asks a holder for the message.
  */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     private static final double ID_COLLISION_CHANCE = 4e-14;

@@ -23,7 +23,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 6: the newest messages are remembered, and no others. */
-@Checks("memory")
+@Checks(value = "memory", builtIn = true)
 public class MemoryChecks {
 
     private static final BroadcastSettings TWO = BroadcastSettings.defaults().withMaxRemembered(2);

@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 5: peers come and go. */
-@Checks("peers")
+@Checks(value = "peers", builtIn = true)
 public class PeersChecks {
 
     private static final BroadcastSettings SETTINGS = BroadcastSettings.defaults();

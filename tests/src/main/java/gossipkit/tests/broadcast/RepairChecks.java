@@ -31,7 +31,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: whoever hears of a message that does not come asks for it. */
-@Checks("repair")
+@Checks(value = "repair", builtIn = true)
 public class RepairChecks {
 
     private static final Duration FIRST_WAIT = BroadcastSettings.defaults().graftTimeout();

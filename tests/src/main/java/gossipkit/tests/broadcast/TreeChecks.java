@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 2: copies that nobody needs turn a flood into a tree. */
-@Checks("tree")
+@Checks(value = "tree", builtIn = true)
 public class TreeChecks {
 
     @Example
@@ -100,13 +100,15 @@ public class TreeChecks {
     }
 
     @Property(tries = 12)
-    @Check(rules = "F2")
+    @Check(rules = "F2", direct = true)
     void theFirstBroadcastCostsWhatAFloodCosts(@ForAll("graphs") Graph graph) {
         BroadcastCluster.beforeRepair("F4.comes-to-rest", graph).demandFlood("F2", 1);
     }
 
     @Property(tries = 12)
-    @Check(rules = {"F3", "F4"})
+    @Check(
+            rules = {"F3", "F4"},
+            direct = true)
     void anyClusterBecomesATree(@ForAll("graphs") Graph graph, @ForAll("speakers") List<Integer> speakers) {
         BroadcastCluster cluster = BroadcastCluster.beforeRepair("F4.comes-to-rest", graph);
         cluster.broadcastAlone(1);

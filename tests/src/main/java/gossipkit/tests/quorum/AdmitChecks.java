@@ -20,7 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 5 of "quorum": only group members with genuine certificates may propose and vote. */
-@Checks("admit")
+@Checks(value = "admit", builtIn = true)
 public class AdmitChecks {
 
     @Example

@@ -20,7 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 4 of "quorum": send Ready after f + 1 Readies, and deliver after 2f + 1. Up to f members may lie. */
-@Checks("deliver")
+@Checks(value = "deliver", builtIn = true)
 public class DeliverChecks {
 
     private static final int MEMBERS_MAX = 10;

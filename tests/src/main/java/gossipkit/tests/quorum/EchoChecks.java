@@ -23,7 +23,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 2 of "quorum": in a slot (one broadcast), only the first Propose of its origin (owner) is echoed. */
-@Checks("echo")
+@Checks(value = "echo", builtIn = true)
 public class EchoChecks {
 
     @Example

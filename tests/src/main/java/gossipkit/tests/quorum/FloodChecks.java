@@ -25,7 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 7 of "quorum": a member enforces maxBroadcasts and maxPayload, and has no other limit. */
-@Checks("flood")
+@Checks(value = "flood", builtIn = true)
 public class FloodChecks {
 
     private static final int LAST_SLOT_NUMBER = History.USUAL_MAX_BROADCASTS - 1;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
 /** Checks the guarantees of "quorum" by what honest members deliver in the {@link Attacks}. None fails by chance. */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     private enum Harm {

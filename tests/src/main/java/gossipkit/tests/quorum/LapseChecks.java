@@ -25,7 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 6 of "quorum": a member ignores new messages whose certificate has expired or is revoked. */
-@Checks("lapse")
+@Checks(value = "lapse", builtIn = true)
 public class LapseChecks {
 
     @Example

@@ -20,7 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 8 of "quorum": groups stay correct in a {@link Storm}. By default node4 lies, and lies go to node1. */
-@Checks("liars")
+@Checks(value = "liars", builtIn = true)
 public class LiarsChecks {
 
     @Example

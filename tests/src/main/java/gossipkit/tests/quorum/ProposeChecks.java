@@ -22,7 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 1 of "quorum": {@code broadcast} sends a Propose to all members, or refuses the payload. */
-@Checks("propose")
+@Checks(value = "propose", builtIn = true)
 public class ProposeChecks {
 
     @Example

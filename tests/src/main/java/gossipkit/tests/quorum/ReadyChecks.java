@@ -19,7 +19,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks task 3 of "quorum": Ready needs more than (n + f) / 2 Echoes, for n members of which f may be faulty. */
-@Checks("ready")
+@Checks(value = "ready", builtIn = true)
 public class ReadyChecks {
 
     private static final int MEMBERS_MAX = 13;

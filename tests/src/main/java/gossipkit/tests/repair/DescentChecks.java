@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 3: from the root down to the buckets that differ. */
-@Checks("descent")
+@Checks(value = "descent", builtIn = true)
 public class DescentChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();

@@ -27,7 +27,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 5: what a sync costs follows from the differences, and is bounded. */
-@Checks("economy")
+@Checks(value = "economy", builtIn = true)
 public class EconomyChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();

@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: both replicas get what they lack. */
-@Checks("exchange")
+@Checks(value = "exchange", builtIn = true)
 public class ExchangeChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();

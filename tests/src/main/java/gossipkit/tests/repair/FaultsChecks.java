@@ -40,7 +40,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 6: messages get lost, come twice, and belong to several syncs at once. */
-@Checks("faults")
+@Checks(value = "faults", builtIn = true)
 public class FaultsChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();

@@ -22,7 +22,7 @@ import net.jqwik.api.Example;
  * Checks the guarantees of the lab "repair". None fails by chance: by rule C1, each undisturbed sync of two different
  * replicas repairs a bucket (a leaf of the hash tree), and keys and buckets are the same with every seed.
  */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     /** The limit on differing nodes in one answer is never reached, so a bug in task 5 does not prevent a pass. */

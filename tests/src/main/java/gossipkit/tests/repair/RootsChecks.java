@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 2: one hash tells whether two replicas hold the same. */
-@Checks("roots")
+@Checks(value = "roots", builtIn = true)
 public class RootsChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults().withDepth(1);

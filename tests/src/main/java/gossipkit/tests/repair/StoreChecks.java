@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 1: what a replica holds. */
-@Checks("store")
+@Checks(value = "store", builtIn = true)
 public class StoreChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();

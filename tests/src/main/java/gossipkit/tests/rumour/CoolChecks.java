@@ -27,7 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: what others know already is no longer told. */
-@Checks("cool")
+@Checks(value = "cool", builtIn = true)
 public class CoolChecks {
 
     private static final int OFTEN = 100;

@@ -30,7 +30,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 6: every rumour ends. */
-@Checks("expire")
+@Checks(value = "expire", builtIn = true)
 public class ExpireChecks {
 
     /** It leaves between the third tick and the fourth. */

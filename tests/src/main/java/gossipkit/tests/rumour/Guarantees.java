@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
 /** Checks the guarantees of "rumour": all members hear each rumour once, traffic ends, and the load is bounded. */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     private enum Harm {

@@ -26,7 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 1: the application hears each piece of news once. */
-@Checks("hear")
+@Checks(value = "hear", builtIn = true)
 public class HearChecks {
 
     @Example

@@ -23,7 +23,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 2: whoever tells old news is told so. */
-@Checks("known")
+@Checks(value = "known", builtIn = true)
 public class KnownChecks {
 
     @Example

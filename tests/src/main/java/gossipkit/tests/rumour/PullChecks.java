@@ -34,7 +34,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task 5: members also ask, so that nobody is missed. */
-@Checks("pull")
+@Checks(value = "pull", builtIn = true)
 public class PullChecks {
 
     private static final RumourSettings PULL_ONLY = RumourSettings.defaults().withPullEvery(1);
@@ -105,7 +105,7 @@ public class PullChecks {
     }
 
     @Property(tries = 40)
-    @Check(rules = "Q2")
+    @Check(rules = "Q2", direct = true)
     void anyAnswerIsAsFullAsItCanBe(
             @ForAll @IntRange(min = 1, max = 4) int maxRumours, @ForAll @Size(min = 1, max = 12) List<Boolean> named) {
         List<Rumour> held = rumours(named.size());

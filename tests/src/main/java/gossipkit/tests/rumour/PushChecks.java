@@ -30,7 +30,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 3: each tick tells what is hot to a few peers. */
-@Checks("push")
+@Checks(value = "push", builtIn = true)
 public class PushChecks {
 
     @Example

@@ -25,7 +25,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.apiguardian.api.API;
 
 /** Checks that a "rumour" member chooses its peers at random. Each property follows one member through many ticks. */
-@Checks
+@Checks(builtIn = true)
 @API(status = API.Status.INTERNAL)
 public class RandomChoiceChecks {
 

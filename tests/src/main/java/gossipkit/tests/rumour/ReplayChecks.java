@@ -38,7 +38,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 7: the same calls give the same run, and nobody outside can change a member. */
-@Checks("replay")
+@Checks(value = "replay", builtIn = true)
 public class ReplayChecks {
 
     private static final int TICKS = 20;

@@ -27,7 +27,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 8: whole groups of the member. */
-@Checks("spread")
+@Checks(value = "spread", builtIn = true)
 public class SpreadChecks {
 
     private static final int FEW = 3;
@@ -139,7 +139,9 @@ public class SpreadChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"})
+    @Check(
+            rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"},
+            direct = true)
     void anyConversation(@ForAll("conversations") List<Step> steps, @ForAll("settings") RumourSettings settings) {
         Conversation.trial(steps, settings).demandTask(Conversation.SPREAD);
     }

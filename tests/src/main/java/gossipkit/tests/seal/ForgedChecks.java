@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 3: only members can speak, and nobody can change what they say. */
-@Checks("forged")
+@Checks(value = "forged", builtIn = true)
 public class ForgedChecks {
 
     /** What mallory may change of a message. */

@@ -25,7 +25,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 7: a message has its time. */
-@Checks("fresh")
+@Checks(value = "fresh", builtIn = true)
 public class FreshChecks {
 
     private static final int HOUR_MILLIS = 3_600_000;
@@ -56,7 +56,7 @@ public class FreshChecks {
 
     /** @param beyond how far the message is from the limit; above 0 it is too old, or too far ahead */
     @Property(tries = 30)
-    @Check(rules = "A2")
+    @Check(rules = "A2", direct = true)
     void anyAge(
             @ForAll @IntRange(min = 1, max = HOUR_MILLIS) int maxAgeMillis,
             @ForAll("distances") int beyond,

@@ -26,7 +26,7 @@ import net.jqwik.api.Example;
  * Checks the guarantees of the lab "seal", whose class signs and admits messages. In the runs that decide a pass,
  * genuine messages arrive fresh and below all rate limits, so tasks 7 and 8 are not needed. None fails by chance.
  */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     private static final SealConfig CONFIG = SealConfig.defaults();

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 8: no neighbour can make a gate check more signatures than its share. */
-@Checks("limits")
+@Checks(value = "limits", builtIn = true)
 public class LimitsChecks {
 
     private static final SealConfig TEN_EACH = SealConfig.defaults().withPeerRate(10);

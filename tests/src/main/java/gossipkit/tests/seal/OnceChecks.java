@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: a message is accepted once, whoever brings it. */
-@Checks("once")
+@Checks(value = "once", builtIn = true)
 public class OnceChecks {
 
     private static final int TEN_SECONDS_MILLIS = 10_000;

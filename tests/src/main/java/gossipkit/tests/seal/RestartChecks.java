@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 2: a member that restarts gives no number twice, though nothing was stored. */
-@Checks("restart")
+@Checks(value = "restart", builtIn = true)
 public class RestartChecks {
 
     private static final int SECOND_MILLIS = 1_000;

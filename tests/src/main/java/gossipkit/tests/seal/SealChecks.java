@@ -32,7 +32,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 1: a message is numbered, and its signature covers all that the receiver relies on. */
-@Checks("seal")
+@Checks(value = "seal", builtIn = true)
 public class SealChecks {
 
     private static final int MINUTE_MILLIS = 60_000;

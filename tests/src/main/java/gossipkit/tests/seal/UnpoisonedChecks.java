@@ -27,7 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 6: a message that is refused leaves nothing behind. */
-@Checks("unpoisoned")
+@Checks(value = "unpoisoned", builtIn = true)
 public class UnpoisonedChecks {
 
     private static final long FAR = 1_000_000;

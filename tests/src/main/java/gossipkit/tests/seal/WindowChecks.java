@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 5: messages overtake each other, and old ones need not be remembered for ever. */
-@Checks("window")
+@Checks(value = "window", builtIn = true)
 public class WindowChecks {
 
     private static final int WINDOW = 64;

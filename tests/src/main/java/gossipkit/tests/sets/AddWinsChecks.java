@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: a remove takes away only what it has seen. */
-@Checks("add_wins")
+@Checks(value = "add_wins", builtIn = true)
 public class AddWinsChecks {
 
     @Example

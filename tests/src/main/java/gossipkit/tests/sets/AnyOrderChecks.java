@@ -26,7 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 6: deltas come late, twice, in any order, or never. */
-@Checks("any_order")
+@Checks(value = "any_order", builtIn = true)
 public class AnyOrderChecks {
 
     private static final Dot FIRST = new Dot("a", 1);

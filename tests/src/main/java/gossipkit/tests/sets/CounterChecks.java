@@ -20,7 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 1: replicas count together. */
-@Checks("counter")
+@Checks(value = "counter", builtIn = true)
 public class CounterChecks {
 
     @Example

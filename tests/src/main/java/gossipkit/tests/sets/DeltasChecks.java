@@ -26,7 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 5: each call returns what it changed, and others need no more. */
-@Checks("deltas")
+@Checks(value = "deltas", builtIn = true)
 public class DeltasChecks {
 
     @Example

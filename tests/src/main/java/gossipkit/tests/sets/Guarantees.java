@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks the guarantees of the lab "sets". The rules fix every result, so correct code never fails by chance. */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     @Property(tries = Workload.RUNS)

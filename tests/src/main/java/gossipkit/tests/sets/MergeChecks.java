@@ -27,7 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 3: replicas that have heard the same hold the same, and what was removed does not come back. */
-@Checks("merge")
+@Checks(value = "merge", builtIn = true)
 public class MergeChecks {
 
     private static final Dot FIRST = new Dot("a", 1);

@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 7: what is gone leaves nothing but a number. */
-@Checks("normal_form")
+@Checks(value = "normal_form", builtIn = true)
 public class NormalFormChecks {
 
     private static final int ROUNDS = 100;

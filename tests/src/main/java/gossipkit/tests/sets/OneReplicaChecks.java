@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 2: to its own user, a replica is a set like any other. */
-@Checks("one_replica")
+@Checks(value = "one_replica", builtIn = true)
 public class OneReplicaChecks {
 
     @Example

@@ -37,7 +37,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 6 of "sketch": from digests (Bloom filters with new salts), a peer finds the items a member lacks. */
-@Checks("digest")
+@Checks(value = "digest", builtIn = true)
 public class DigestChecks {
 
     /** A salt is a number that goes into every hash. These items have fixed hashes, so y is never a false positive. */

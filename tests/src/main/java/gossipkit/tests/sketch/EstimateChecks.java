@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 5 of "sketch": {@code estimate} approximates the number of distinct items (HyperLogLog). */
-@Checks("estimate")
+@Checks(value = "estimate", builtIn = true)
 public class EstimateChecks {
 
     private static final int REGISTERS = 1024;

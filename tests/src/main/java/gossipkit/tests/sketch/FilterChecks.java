@@ -26,7 +26,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 1 of "sketch": the Bloom filter sets the correct bits, and never forgets an item. */
-@Checks("filter")
+@Checks(value = "filter", builtIn = true)
 public class FilterChecks {
 
     private static final Bytes CAKE = Bytes.utf8("cake");

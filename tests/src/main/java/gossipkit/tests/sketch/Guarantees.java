@@ -10,7 +10,7 @@ import net.jqwik.api.Example;
  * Checks the guarantees of the lab "sketch". The seed chooses only the salt, a number that goes into every hash. The
  * rules fix every bit, and a test shows that the reference passes with all {@link Workload#SALTS} salts.
  */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     @Example

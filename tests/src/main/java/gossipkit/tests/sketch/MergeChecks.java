@@ -29,7 +29,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 4 of "sketch": a merged sketch equals a sketch to which all the items were added directly. */
-@Checks("merge")
+@Checks(value = "merge", builtIn = true)
 public class MergeChecks {
 
     private static final Filter EMPTY = new Filter(Step.SMALL.shape(), Step.SMALL.salt(), Bytes.parse("000000"));

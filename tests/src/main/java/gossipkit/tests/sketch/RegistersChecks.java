@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 3 of "sketch": each HyperLogLog register keeps the highest rank (leading zeros + 1) of its items. */
-@Checks("registers")
+@Checks(value = "registers", builtIn = true)
 public class RegistersChecks {
 
     @Example

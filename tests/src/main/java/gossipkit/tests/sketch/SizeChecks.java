@@ -17,7 +17,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Checks task 2 of "sketch": {@code shapeFor} sizes a Bloom filter for an item count and a false-positive rate. */
-@Checks("size")
+@Checks(value = "size", builtIn = true)
 public class SizeChecks {
 
     @Example

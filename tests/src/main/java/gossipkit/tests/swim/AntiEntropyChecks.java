@@ -40,7 +40,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task B1: members compare views, so that what gossip has missed, or a partition has torn, comes together again. */
-@Checks("anti_entropy")
+@Checks(value = "anti_entropy", builtIn = true)
 public class AntiEntropyChecks {
 
     private static final int CHOICES = 2_000;

@@ -39,7 +39,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task B4: the settings follow the size of the cluster and the round trips, and the member counts what it does. */
-@Checks("auto_tune")
+@Checks(value = "auto_tune", builtIn = true)
 public class AutoTuneChecks {
 
     private static final Duration MILLISECOND = Duration.ofMillis(1);
@@ -140,7 +140,9 @@ public class AutoTuneChecks {
     }
 
     @Property(tries = 30)
-    @Check(rules = {"U3", "U4"})
+    @Check(
+            rules = {"U3", "U4"},
+            direct = true)
     void theTimeoutFollowsTheRoundTrips(
             @ForAll @Size(min = 1, max = 25) List<@IntRange(max = 600) Integer> halfMillis) {
         AdvancedMember member = among(6, TUNED);
@@ -219,7 +221,7 @@ public class AutoTuneChecks {
     }
 
     @Property(tries = 15)
-    @Check(rules = "U5")
+    @Check(rules = "U5", direct = true)
     void theRoundsAreThoseOfAnObserver(
             @ForAll @IntRange(min = 2, max = 25) int others,
             @ForAll @Size(min = 5, max = 40) List<@IntRange(max = 9) Integer> news) {
@@ -242,7 +244,7 @@ public class AutoTuneChecks {
     }
 
     @Property(tries = 15)
-    @Check(rules = "U6")
+    @Check(rules = "U6", direct = true)
     void theOverheadIsThatOfAnObserver(@ForAll @Size(min = 1, max = 40) List<@IntRange(max = 6) Integer> calls) {
         AdvancedMember member = AdvancedMember.start(AdvancedMember.untuned());
         List<Peer> peers = Peer.numbers(2, 9);

@@ -36,7 +36,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.UniqueElements;
 
 /** Task 1: a member is born, asks for the view of others, and tells its own. */
-@Checks("bootstrap")
+@Checks(value = "bootstrap", builtIn = true)
 public class BootstrapChecks {
 
     private static final int TASK = 1;
@@ -48,7 +48,7 @@ public class BootstrapChecks {
     private static final GossipConfig WITHOUT_TICKS = GossipConfig.defaults().withProbeInterval(Duration.ofDays(1000));
 
     @Property(tries = 10)
-    @Check(rules = "J1")
+    @Check(rules = "J1", direct = true)
     void seedsAreAskedForTheirViews(
             @ForAll @Size(min = 1, max = 4) @UniqueElements List<@IntRange(min = 2, max = 9) Integer> seeds) {
         SoloMember member = SoloMember.start();
@@ -59,7 +59,7 @@ public class BootstrapChecks {
     }
 
     @Property(tries = 20)
-    @Check(rules = "J1")
+    @Check(rules = "J1", direct = true)
     void eachSeedGetsOneRequestWithTheOwnClaim(@ForAll @Size(max = 6) List<@IntRange(min = 1, max = 5) Integer> seeds) {
         Scene scene = Scene.start().learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
 

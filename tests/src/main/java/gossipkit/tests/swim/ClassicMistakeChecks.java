@@ -24,7 +24,7 @@ import net.jqwik.api.constraints.IntRange;
  *
  * <p>Code that does nothing passes B, C and E, since it makes none of these mistakes. Other checks fail it.
  */
-@Checks
+@Checks(builtIn = true)
 public class ClassicMistakeChecks {
 
     private static final GossipConfig DEFAULTS = GossipConfig.defaults();

@@ -32,7 +32,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.StringLength;
 
 /** Task 7: a suspicion that nobody refutes ends in death; the dead are remembered for a while. */
-@Checks("dead_transition")
+@Checks(value = "dead_transition", builtIn = true)
 public class DeadTransitionChecks {
 
     private static final int TASK = 7;

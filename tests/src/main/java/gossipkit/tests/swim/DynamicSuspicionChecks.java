@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task B3: a suspicion that nobody shares lasts long, and each member that shares it makes it shorter. */
-@Checks("dynamic_suspicion")
+@Checks(value = "dynamic_suspicion", builtIn = true)
 public class DynamicSuspicionChecks {
 
     private static final Duration MILLISECOND = Duration.ofMillis(1);

@@ -39,7 +39,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task 10: news spreads within bounds that do not grow with the cluster. */
-@Checks("fanout_limit")
+@Checks(value = "fanout_limit", builtIn = true)
 public class FanoutLimitChecks {
 
     private static final int TASK = 10;
@@ -155,7 +155,7 @@ public class FanoutLimitChecks {
     }
 
     @Property(tries = 12)
-    @Check(rules = "G4")
+    @Check(rules = "G4", direct = true)
     void ownNewsGoesToAsManyAsTheFanout(
             @ForAll @IntRange(min = 1, max = 5) int fanout,
             @ForAll @Size(min = 1, max = 8) List<MemberState> states,
@@ -175,7 +175,7 @@ public class FanoutLimitChecks {
     }
 
     @Property(tries = 10)
-    @Check(rules = "G4")
+    @Check(rules = "G4", direct = true)
     void newsOfOthersWaitsForTheNextTick(
             @ForAll @Size(min = 1, max = 6) List<MemberState> states, @ForAll boolean later) {
         Scene scene = Scene.start(TERSE).learns(Peer.numbers(2, 8));

@@ -25,7 +25,7 @@ import net.jqwik.api.Example;
  * The end-to-end checks of the SWIM lab. The runs that decide the pass need only tasks 1 to 7, so neither Gossip in
  * ticks nor retired updates. Their time limits suit a correct solution that sends one update per message.
  */
-@Checks(Checks.GUARANTEES)
+@Checks(value = Checks.GUARANTEES, builtIn = true)
 public class Guarantees {
 
     @Example

@@ -36,7 +36,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task 5: before it suspects a silent member, a member asks others to try. */
-@Checks("indirect_probe")
+@Checks(value = "indirect_probe", builtIn = true)
 public class IndirectProbeChecks {
 
     private static final int TASK = 5;
@@ -123,7 +123,7 @@ public class IndirectProbeChecks {
     }
 
     @Property(tries = 20)
-    @Check(rules = "P4")
+    @Check(rules = "P4", direct = true)
     void relaysAreDistinctAliveOthers(
             @ForAll @IntRange(min = 1, max = 5) int relays, @ForAll @Size(min = 1, max = 7) List<MemberState> states) {
         Scene scene = Scene.start(PATIENT.withIndirectProbes(relays)).learns(Peer.numbers(2, states.size() + 2));

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 9: a member says goodbye, and stays gone. */
-@Checks("leave")
+@Checks(value = "leave", builtIn = true)
 public class LeaveChecks {
 
     private static final int TASK = 9;

@@ -33,7 +33,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.StringLength;
 
 /** Task 8: what a member says about itself reaches the others, often enough and no more often. */
-@Checks("metadata_propagation")
+@Checks(value = "metadata_propagation", builtIn = true)
 public class MetadataPropagationChecks {
 
     private static final int TASK = 8;
@@ -65,7 +65,7 @@ public class MetadataPropagationChecks {
     }
 
     @Property(tries = 10)
-    @Check(rules = "K1")
+    @Check(rules = "K1", direct = true)
     void eachUpdateIsStoredAndRaisesTheIncarnation(
             @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 3) Integer> updates) {
         Scene scene = Scene.start().learns(Peer.numbers(2, 4));

@@ -30,7 +30,7 @@ import net.jqwik.api.constraints.Size;
  * Task B2: what is news to most goes first. A member with fanout 1 sends one message in a tick, so that it is plain
  * what was in the queue when each message was made.
  */
-@Checks("piggyback_priority")
+@Checks(value = "piggyback_priority", builtIn = true)
 public class PiggybackPriorityChecks {
 
     private static final int FLOOD_TICKS = 600;

@@ -37,7 +37,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 3: answer Pings, take Acks, and relay for others. */
-@Checks("ping_ack")
+@Checks(value = "ping_ack", builtIn = true)
 public class PingAckChecks {
 
     private static final int TASK = 3;
@@ -154,7 +154,9 @@ public class PingAckChecks {
     }
 
     @Property(tries = 12)
-    @Check(rules = {"P7", "P3"})
+    @Check(
+            rules = {"P7", "P3"},
+            direct = true)
     void aRelayPingsOnlyWhomItHoldsActive(@ForAll Optional<MemberState> held) {
         Scene scene = Scene.start().learns(Peer.numbers(2, 2));
         Peer requester = Peer.number(2);

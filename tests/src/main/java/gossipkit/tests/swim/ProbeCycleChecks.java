@@ -32,7 +32,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task 2: each tick probes the next member of a shuffled list. */
-@Checks("probe_cycle")
+@Checks(value = "probe_cycle", builtIn = true)
 public class ProbeCycleChecks {
 
     private static final int TASK = 2;
@@ -145,7 +145,7 @@ public class ProbeCycleChecks {
     }
 
     @Property(tries = 8)
-    @Check(rules = "P1")
+    @Check(rules = "P1", direct = true)
     void nobodyIsSkippedWhenOthersGo(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 8;
         Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1)).ticks(others);
@@ -160,7 +160,7 @@ public class ProbeCycleChecks {
     }
 
     @Property(tries = 8)
-    @Check(rules = "P1")
+    @Check(rules = "P1", direct = true)
     void nobodyIsProbedTwiceWhenOthersCome(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 4;
         Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1)).ticks(others);

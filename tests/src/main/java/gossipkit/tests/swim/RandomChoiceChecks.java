@@ -33,7 +33,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.apiguardian.api.API;
 
 /** Checks the SWIM rules that say "random" or "shuffled". Each property follows one member through many choices. */
-@Checks
+@Checks(builtIn = true)
 @API(status = API.Status.INTERNAL)
 public class RandomChoiceChecks {
 

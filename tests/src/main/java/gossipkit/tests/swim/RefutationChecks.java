@@ -39,7 +39,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 6: claims are ordered, and a member outbids what is wrongly claimed about itself. */
-@Checks("refutation")
+@Checks(value = "refutation", builtIn = true)
 public class RefutationChecks {
 
     private static final int TASK = 6;
@@ -140,7 +140,9 @@ public class RefutationChecks {
     }
 
     @Property(tries = 30)
-    @Check(rules = {"S1", "S2"})
+    @Check(
+            rules = {"S1", "S2"},
+            direct = true)
     void everyAccusationIsOutbidWhereItCameFrom(
             @ForAll Carrier carrier,
             @ForAll("accusations") MemberState state,
@@ -226,7 +228,7 @@ public class RefutationChecks {
     }
 
     @Property(tries = 8)
-    @Check(rules = "M5")
+    @Check(rules = "M5", direct = true)
     void incarnationsThatCouldNotBeOutbidAreIgnored(
             @ForAll MemberState state, @ForAll("unbeatable") long incarnation, @ForAll boolean known) {
         Scene scene = Scene.start().learns(Peer.numbers(known ? 2 : 3, 3));
@@ -305,7 +307,9 @@ public class RefutationChecks {
 
     /** Luck plays no part: nobody is declared dead, and after the storm everybody tells everybody (J1, J2). */
     @Property(tries = 1)
-    @Check(rules = {"M1", "S5", "S6"})
+    @Check(
+            rules = {"M1", "S5", "S6"},
+            direct = true)
     void aClusterAgreesAfterAStorm(@ForAll(supplier = Storm.Any.class) Storm storm) {
         Cluster cluster = new Cluster(storm.settings(), Invariants.ownedIncarnations(), Invariants.noSelfDoubt());
         storm.rage(cluster);

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 4: whoever does not answer is suspected, told so, and given time to refute. */
-@Checks("suspicion_timeout")
+@Checks(value = "suspicion_timeout", builtIn = true)
 public class SuspicionTimeoutChecks {
 
     private static final int TASK = 4;

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 5: a client that writes need not read before it writes again. */
-@Checks("answer")
+@Checks(value = "answer", builtIn = true)
 public class AnswerChecks {
 
     @Example

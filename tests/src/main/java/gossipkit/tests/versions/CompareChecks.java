@@ -33,7 +33,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
 /** Task 1: which of two clients, or replicas, has seen more. */
-@Checks("compare")
+@Checks(value = "compare", builtIn = true)
 public class CompareChecks {
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
@@ -53,7 +53,7 @@ public class CompareChecks {
     }
 
     @Property(tries = 150)
-    @Check(rules = "C1")
+    @Check(rules = "C1", direct = true)
     void contextsAreComparedAsSets(
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> left,
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> right) {
@@ -80,7 +80,7 @@ public class CompareChecks {
 
     /** The contexts are equal but for two entries at most, of which each may be missing on either side. */
     @Property(tries = 100)
-    @Check(rules = "C1")
+    @Check(rules = "C1", direct = true)
     void anyReplicaMayMakeTheDifference(
             @ForAll("sizes") int size,
             @ForAll @IntRange(max = 999) int first,

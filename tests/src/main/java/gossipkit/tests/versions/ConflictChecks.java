@@ -34,7 +34,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 3: who has not seen a value does not replace it. */
-@Checks("conflict")
+@Checks(value = "conflict", builtIn = true)
 public class ConflictChecks {
 
     private static final int MANY = 200;

@@ -33,7 +33,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 6: what is deleted never comes back, and what is written later is not lost. */
-@Checks("delete")
+@Checks(value = "delete", builtIn = true)
 public class DeleteChecks {
 
     @Example

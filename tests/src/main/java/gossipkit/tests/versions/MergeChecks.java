@@ -31,7 +31,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 4: replicas that have heard of the same events hold the same values. */
-@Checks("merge")
+@Checks(value = "merge", builtIn = true)
 public class MergeChecks {
 
     @Example
@@ -101,7 +101,9 @@ public class MergeChecks {
 
     /** The second write has seen the first, and the third has seen neither. */
     @Property(tries = 12)
-    @Check(rules = {"M1", "V1"})
+    @Check(
+            rules = {"M1", "V1"},
+            direct = true)
     void statesMayComeInAnyOrder(@ForAll("orders") List<Integer> order) {
         Register a = Subject.make(Register.class, "a");
         Register b = Subject.make(Register.class, "b");

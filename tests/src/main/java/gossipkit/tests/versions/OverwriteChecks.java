@@ -24,7 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 2: who has read a value replaces it. */
-@Checks("overwrite")
+@Checks(value = "overwrite", builtIn = true)
 public class OverwriteChecks {
 
     /** More than a byte can count, and than there are small numbers that the JVM keeps as objects. */

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Task 7: a replica that comes back gives no name twice. */
-@Checks("restart")
+@Checks(value = "restart", builtIn = true)
 public class RestartChecks {
 
     @Example

@@ -44,10 +44,12 @@ record ReplayTarget(
         Subject subject = named.map(one -> labs.forRun(one, checkId, given))
                 .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
         requireCheckInLab(subject.lab(), checkId, run);
-        Optional<TokenMigration> migrated = TokenMigration.of(run, equipment.checks().apply(subject.lab()));
+        Optional<TokenMigration> migrated =
+                TokenMigration.of(run, equipment.checks().apply(subject.lab()));
         if (migrated.isPresent()) {
             ErrorLine.notice(migrated.get().notice(), labs.err());
-            ReplayTarget translated = of(labs, migrated.get().run(), Optional.of(subject), ownSeed || given.isPresent());
+            ReplayTarget translated =
+                    of(labs, migrated.get().run(), Optional.of(subject), ownSeed || given.isPresent());
             return new ReplayTarget(
                     subject,
                     translated.tokens(),

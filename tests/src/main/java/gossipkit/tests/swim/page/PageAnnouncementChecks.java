@@ -42,7 +42,7 @@ import org.apiguardian.api.API;
 
 /** Tasks 8 and 9 of the first page: announcing metadata, dropping old news, and leaving. */
 @API(status = INTERNAL)
-@Checks
+@Checks(builtIn = true)
 public class PageAnnouncementChecks {
 
     /** The third call repeats a key. Each is followed by an accusation, whose refutation must keep the metadata. */

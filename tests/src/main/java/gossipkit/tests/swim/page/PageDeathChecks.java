@@ -41,7 +41,7 @@ import org.apiguardian.api.API;
 
 /** Task 7 of the first page: the end of a suspicion, and what suspects and the dead are told. */
 @API(status = INTERNAL)
-@Checks("dead_transition")
+@Checks(value = "dead_transition", builtIn = true)
 public class PageDeathChecks {
 
     /** The two members that have gone do not count towards n. */

@@ -36,7 +36,7 @@ import org.apiguardian.api.API;
 
 /** Task 10 of the first page: the number and the size of messages have limits. */
 @API(status = INTERNAL)
-@Checks("fanout_limit")
+@Checks(value = "fanout_limit", builtIn = true)
 public class PageLimitChecks {
 
     @Property(tries = 20)

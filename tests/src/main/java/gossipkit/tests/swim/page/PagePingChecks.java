@@ -39,7 +39,7 @@ import org.apiguardian.api.API;
 
 /** Tasks 2 and 3 of the first page: sending Pings, answering them, and relaying them. */
 @API(status = INTERNAL)
-@Checks
+@Checks(builtIn = true)
 public class PagePingChecks {
 
     @Property(tries = 22)

@@ -30,7 +30,7 @@ import org.apiguardian.api.API;
 
 /** Task 6 of the first page: refuting, and spreading the news. */
 @API(status = INTERNAL)
-@Checks("refutation")
+@Checks(value = "refutation", builtIn = true)
 public class PageRefutationChecks {
 
     @Property(tries = 150)

@@ -41,7 +41,7 @@ import org.apiguardian.api.API;
 
 /** Tasks 4 and 5 of the first page: when a silent member becomes a suspect, and who is asked before that. */
 @API(status = INTERNAL)
-@Checks
+@Checks(builtIn = true)
 public class PageSuspicionChecks {
 
     @Property(tries = 20)

@@ -40,7 +40,7 @@ import org.apiguardian.api.API;
 
 /** Task 1 of the first page: the view, and how a member joins. */
 @API(status = INTERNAL)
-@Checks("bootstrap")
+@Checks(value = "bootstrap", builtIn = true)
 public class PageViewChecks {
 
     /** Above 127, two boxed numbers differ by {@code ==}. From 2^32 on, a cast to {@code int} loses the order. */

@@ -113,7 +113,7 @@ public final class TestFailure {
     /** Diagnoses a property that the grader calls directly. An exception in a built-in check is the kit's fault. */
     static Diagnosis ofTry(Throwable thrown, CheckInfo check, boolean subjectWasCalled) {
         Diagnosis found = Diagnosis.of(thrown, check);
-        return found.fault().isEmpty() || check.isReleased()
+        return found.fault().isEmpty() || check.isBuiltIn()
                 ? found
                 : of(thrown, check, "", check.type().getName()::equals, subjectWasCalled);
     }

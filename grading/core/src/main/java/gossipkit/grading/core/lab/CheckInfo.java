@@ -1,9 +1,11 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -129,7 +131,7 @@ public record CheckInfo(
      * token holds the seed alone, and a replay runs all of it.
      */
     public boolean isPlain() {
-        return !isMarkedProperty() || isOfJqwik() && !DirectCallPolicy.allowsDirectCalls(type, method);
+        return !isMarkedProperty() || isOfJqwik() && !DirectCallPolicy.allowsDirectCalls(this);
     }
 
     /** Whether it is a property or an example with {@link Check}, directly in its class of checks. */
@@ -140,9 +142,10 @@ public record CheckInfo(
                 && (isOfJqwik() || !AnnotationSupport.isAnnotated(method, Testable.class));
     }
 
-    /** Whether the kit ships it. Any other check is a teacher's. */
-    public boolean isReleased() {
-        return DirectCallPolicy.isReleased(method);
+    /** Whether the kit ships it. Any other check is a teacher's, and so is a course's copy of a built-in one. */
+    public boolean isBuiltIn() {
+        Checks marked = type.getAnnotation(Checks.class);
+        return marked != null && marked.builtIn() && !ActiveCourse.has(type) && !ActiveCourse.adds(lab.id(), type);
     }
 
     /** Whether it is about a guarantee, and so decides the pass but no points. */

@@ -2,7 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.GraphSearch;
-import gossipkit.grading.core.base.Resource;
+import gossipkit.tests.Check;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -14,10 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ArbitrarySupplier;
 import net.jqwik.api.ForAll;
@@ -36,17 +34,13 @@ final class DirectCallPolicy {
     private static final Pattern NEEDS_ENGINE = Pattern.compile(
             "net/jqwik/api/(lifecycle|statistics|footnotes|domains|sessions|state|stateful)/|\\x06sample|\\x0csampleStream");
 
-    /** The checks that a release has shipped. They are trusted, so {@link #decide} tests them less. */
-    private static final Set<String> RELEASED_CHECKS =
-            Resource.text(DirectCallPolicy.class, "released-checks.txt").lines().collect(Collectors.toSet());
-
     private static final Map<Method, Boolean> ALLOWED = new ConcurrentHashMap<>();
     private static final Map<Scan, Boolean> SCANS = new ConcurrentHashMap<>();
 
     /**
      * A search of class files for {@link #NEEDS_ENGINE}.
      *
-     * @param withHarness whether to search the code that the class uses too. Released checks skip that to save time,
+     * @param withHarness whether to search the code that the class uses too. Built-in checks skip that to save time,
      *     since their harness is known to need no engine.
      */
     private record Scan(Class<?> checks, boolean withHarness) {
@@ -65,29 +59,19 @@ final class DirectCallPolicy {
 
     private DirectCallPolicy() {}
 
-    static boolean allowsDirectCalls(Class<?> checks, Method property) {
-        return property.getDeclaringClass() == checks && ALLOWED.computeIfAbsent(property, DirectCallPolicy::decide);
+    static boolean allowsDirectCalls(CheckInfo check) {
+        return check.method().getDeclaringClass() == check.type()
+                && ALLOWED.computeIfAbsent(check.method(), property -> decide(property, check.isBuiltIn()));
     }
 
-    /**
-     * Whether a release has shipped that check. The list omits the prefix {@code gossipkit.tests.}, because a full
-     * package name would count as a dependency, and each lab's fingerprint would then cover all labs.
-     */
-    static boolean isReleased(Method check) {
-        String checks = check.getDeclaringClass().getName().replace("gossipkit.tests.", "");
-        return RELEASED_CHECKS.contains(Stream.of(check.getParameterTypes())
-                .map(Class::getSimpleName)
-                .collect(Collectors.joining(",", checks + "#" + check.getName() + "(", ")")));
-    }
-
-    private static boolean decide(Method property) {
+    private static boolean decide(Method property, boolean builtIn) {
         Class<?> checks = property.getDeclaringClass();
-        boolean released = isReleased(property);
-        return isStateless(checks)
-                && (released
-                        || Stream.of(property.getParameters()).allMatch(DirectCallPolicy::fitsReplayToken)
-                                && !mayHoldSubject(checks))
-                && !SCANS.computeIfAbsent(new Scan(checks, !released), Scan::needsEngine);
+        boolean fitsToken = builtIn && property.getAnnotation(Check.class).direct()
+                || Stream.of(property.getParameters()).allMatch(DirectCallPolicy::fitsReplayToken);
+        return fitsToken
+                && isStateless(checks)
+                && (builtIn || !mayHoldSubject(checks))
+                && !SCANS.computeIfAbsent(new Scan(checks, !builtIn), Scan::needsEngine);
     }
 
     /** jqwik keeps one instance for all tries and then closes it. A direct call of one try cannot reproduce that. */
