@@ -3,7 +3,8 @@ package gossipkit.grading.gradebook;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import java.io.IOException;
@@ -18,22 +19,21 @@ import java.util.function.Consumer;
  *
  * @param migrated whether they come from the tables of an earlier release, which record only the score
  */
-public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks) {
+public record MarkRecord(
+        String lab,
+        boolean migrated,
+        @JsonSetter(contentNulls = Nulls.FAIL) List<RecordedMark> marks) {
 
     public static final String FILE = "marks.json";
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
-            .build();
+    private static final ObjectReader READER =
+            Json.MAPPER.readerFor(MarkRecord.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     /** Reads the record of a results folder; empty if the file is missing or damaged. */
     public static Optional<MarkRecord> read(Path out, Consumer<String> warnings) {
         Path file = out.resolve(FILE);
         try {
-            return Files.exists(file)
-                    ? Optional.ofNullable(JSON.readValue(file.toFile(), MarkRecord.class))
-                    : Optional.empty();
+            return Files.exists(file) ? Optional.ofNullable(READER.readValue(file.toFile())) : Optional.empty();
         } catch (IOException e) {
             warnings.accept(file + " cannot be read, so this run compares its marks with " + Gradebook.MARKS);
             return Optional.empty();
@@ -41,6 +41,6 @@ public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks)
     }
 
     public void write(OutputFolder out) {
-        out.write(FILE, JsonText.of(JSON.valueToTree(this)));
+        out.write(FILE, JsonText.of(Json.MAPPER.valueToTree(this)));
     }
 }

@@ -1,5 +1,7 @@
 package gossipkit.grading.gradebook;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.marking.Mark;
@@ -23,8 +25,8 @@ public record RecordedMark(
         String mark,
         boolean passed,
         String remark,
-        Map<MarkFactor, String> factors,
-        Map<Input, String> inputs) {
+        @JsonSetter(contentNulls = Nulls.FAIL) Map<MarkFactor, String> factors,
+        @JsonSetter(contentNulls = Nulls.FAIL) Map<Input, String> inputs) {
 
     static RecordedMark of(
             Roster roster, LearnerResult result, Map<MarkFactor, String> factors, Map<Input, String> inputs) {

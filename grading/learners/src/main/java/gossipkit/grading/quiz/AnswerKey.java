@@ -1,8 +1,8 @@
 package gossipkit.grading.quiz;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,11 +64,11 @@ public record AnswerKey(List<Answer> answers) {
 
     private static AnswerKey read(Path file) {
         try {
-            return JsonMapper.builder()
-                    .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .build()
-                    .readValue(TextFile.contentOf(file), AnswerKey.class);
+            return Json.MAPPER
+                    .readerFor(AnswerKey.class)
+                    .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .readValue(TextFile.contentOf(file));
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new GraderFault("cannot read " + file.getFileName() + ": " + reason, e);

@@ -1,7 +1,6 @@
 package gossipkit.grading.cluster.experiment;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -27,8 +26,7 @@ public final class Claims {
     private static List<Claim> read() {
         String text = Resource.text(Claims.class, "claims.yaml");
         Object entries = new Load(LoadSettings.builder().build()).loadFromString(text);
-        JsonMapper mapper = JsonMapper.builder().addModule(new Jdk8Module()).build();
-        return List.of(mapper.convertValue(entries, Claim[].class));
+        return List.of(Json.MAPPER.convertValue(entries, Claim[].class));
     }
 
     /** First those about rumours, then those about SWIM. */

@@ -1,8 +1,8 @@
 package gossipkit.grading.cluster.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import gossipkit.grading.core.base.Json;
 import gossipkit.net.Address;
 import gossipkit.swim.MemberState;
 import java.io.IOException;
@@ -21,7 +21,6 @@ import java.util.stream.StreamSupport;
 /** A member in a process of its own. */
 final class MemberProcess {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int PATIENCE_MILLIS = 2_000;
 
     private final List<String> command;
@@ -125,7 +124,7 @@ final class MemberProcess {
             connection.setConnectTimeout(PATIENCE_MILLIS);
             connection.setReadTimeout(PATIENCE_MILLIS);
             try (InputStream answer = connection.getInputStream()) {
-                return JSON.readTree(answer);
+                return Json.MAPPER.readTree(answer);
             }
         } catch (IOException e) {
             // It has not started yet, or has gone: then it says nothing.

@@ -2,11 +2,11 @@ package gossipkit.grading.cluster.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.core.base.DaemonThread;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.net.Address;
@@ -33,8 +33,6 @@ public final class NodeServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON_TYPE = "application/json";
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
     private final Node node;
     private final HttpServer server;
     private final EventStream events = new EventStream();
@@ -52,7 +50,8 @@ public final class NodeServer implements AutoCloseable {
 
     /** Tells those who listen that something has changed. */
     public void tell(Change change) {
-        events.tell(JSON.createObjectNode()
+        events.tell(Json.MAPPER
+                .createObjectNode()
                 .put("at", change.at().toString())
                 .put("member", change.member())
                 .put("state", change.after().name())
@@ -78,11 +77,11 @@ public final class NodeServer implements AutoCloseable {
         int status = health.healthy() ? OK : UNAVAILABLE;
         switch (path) {
             case "/" -> answer(request, OK, "text/html; charset=utf-8", page(request));
-            case "/health" -> answer(request, status, JSON_TYPE, JSON.writeValueAsString(health));
+            case "/health" -> answer(request, status, JSON_TYPE, Json.MAPPER.writeValueAsString(health));
             case "/health/check" -> answer(request, status, TEXT, health.healthy() ? "ok\n" : "not ok\n");
             case "/health/membership" ->
-                answer(request, OK, JSON_TYPE, JSON.writeValueAsString(Membership.of(node.view())));
-            case "/health/metrics" -> answer(request, OK, JSON_TYPE, JSON.writeValueAsString(node.counts()));
+                answer(request, OK, JSON_TYPE, Json.MAPPER.writeValueAsString(Membership.of(node.view())));
+            case "/health/metrics" -> answer(request, OK, JSON_TYPE, Json.MAPPER.writeValueAsString(node.counts()));
             case "/metrics" -> {
                 ByteArrayOutputStream text = new ByteArrayOutputStream();
                 PrometheusText.write(text, node.view(), node.counts());
@@ -134,7 +133,7 @@ public final class NodeServer implements AutoCloseable {
 
     private void changeTags(HttpExchange request, byte... body) throws IOException {
         try {
-            Map<String, String> tags = JSON.readValue(body, new TypeReference<>() {});
+            Map<String, String> tags = Json.MAPPER.readValue(body, new TypeReference<>() {});
             Node.requireFit(tags);
             tags.forEach(node::tag);
             answer(request, OK, TEXT, "ok\n");

@@ -2,11 +2,11 @@ package gossipkit.grading.cluster.output;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Rows;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
@@ -103,7 +103,7 @@ public record Animation(
     public String json() {
         try {
             // In JSON a < can only be in a string.
-            return JsonMapper.builder().build().writeValueAsString(this).replace("<", "\\u003c");
+            return Json.MAPPER.writeValueAsString(this).replace("<", "\\u003c");
         } catch (JsonProcessingException e) {
             throw new GraderFault("a recording cannot be written as JSON", e);
         }

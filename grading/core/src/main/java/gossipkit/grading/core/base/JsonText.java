@@ -7,11 +7,9 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.util.OptionalLong;
 
 /** How every JSON file of the kit is written: the same bytes on every platform. */
@@ -22,13 +20,11 @@ public final class JsonText {
             .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
             .withArrayEmptySeparator("");
     // ASCII only, so that no console or pipe with another encoding can spoil it.
-    private static final ObjectWriter WRITER = JsonMapper.builder()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-            .addModule(new Jdk8Module())
-            .build()
+    private static final ObjectWriter WRITER = Json.MAPPER
             .writer(new DefaultPrettyPrinter(SEPARATORS)
                     .withObjectIndenter(INDENTER)
-                    .withArrayIndenter(INDENTER));
+                    .withArrayIndenter(INDENTER))
+            .with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
     private JsonText() {}
 

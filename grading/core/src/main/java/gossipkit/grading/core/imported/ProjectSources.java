@@ -1,10 +1,10 @@
 package gossipkit.grading.core.imported;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
@@ -46,7 +46,7 @@ public final class ProjectSources implements BundledLab {
         this.cardFile = cardFile;
         this.card = text(cardFile);
         this.outline = outline;
-        String json = new ObjectMapper().valueToTree(outline).toString();
+        String json = Json.MAPPER.valueToTree(outline).toString();
         entries.put(Folder.INDEX.path(false) + Project.OUTLINE, json.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,8 +1,8 @@
 package gossipkit.grading.core.lab;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
@@ -65,7 +65,7 @@ public final class Project {
     public synchronized ProjectOutline outline() {
         if (outline == null) {
             try {
-                outline = new ObjectMapper().readValue(read(Folder.INDEX, false).get(OUTLINE), ProjectOutline.class);
+                outline = Json.MAPPER.readValue(read(Folder.INDEX, false).get(OUTLINE), ProjectOutline.class);
             } catch (IOException e) {
                 throw new GraderFault("the outline of the lab " + lab + " cannot be read: " + e.getMessage(), e);
             }

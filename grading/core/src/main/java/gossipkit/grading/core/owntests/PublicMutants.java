@@ -1,8 +1,8 @@
 package gossipkit.grading.core.owntests;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.compiler.TrustedCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -30,7 +30,7 @@ public record PublicMutants(
     public static Optional<PublicMutants> of(Lab lab) {
         return lab.project().index(FILE, false).map(lines -> {
             try {
-                return new ObjectMapper().readValue(String.join("\n", lines), PublicMutants.class);
+                return Json.MAPPER.readValue(String.join("\n", lines), PublicMutants.class);
             } catch (JsonProcessingException e) {
                 throw new GraderFault("the mutants of the lab " + lab + " cannot be read: " + e.getMessage(), e);
             }

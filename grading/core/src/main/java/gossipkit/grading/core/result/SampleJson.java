@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import java.io.IOException;
@@ -30,7 +30,8 @@ public final class SampleJson {
     /** The sample of a token that holds only a seed. */
     public static final String NONE = "[]";
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    private static final ObjectMapper MAPPER = Json.MAPPER
+            .rebuild()
             .annotationIntrospector(new StepJsonFormat())
             .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
             .visibility(PropertyAccessor.FIELD, Visibility.ANY)

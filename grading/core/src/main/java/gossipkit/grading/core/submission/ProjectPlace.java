@@ -2,7 +2,7 @@ package gossipkit.grading.core.submission;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public record ProjectPlace(
     /** @throws UsageError if the text is not that of a {@link #FILE} */
     public static Map<String, ProjectPlace> parse(String json) {
         try {
-            return new ObjectMapper().readValue(json, new TypeReference<LinkedHashMap<String, ProjectPlace>>() {});
+            return Json.MAPPER.readValue(json, new TypeReference<LinkedHashMap<String, ProjectPlace>>() {});
         } catch (JsonProcessingException e) {
             throw new UsageError(FILE + " is damaged: restore it as it was handed out", e);
         }

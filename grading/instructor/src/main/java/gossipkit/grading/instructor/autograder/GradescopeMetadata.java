@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.autograder;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
@@ -30,8 +30,7 @@ record GradescopeMetadata(JsonNode root) {
     /** A missing file counts as empty, as in a trial outside Gradescope. Only a late policy needs the file. */
     static GradescopeMetadata read(Path file) {
         try {
-            return new GradescopeMetadata(
-                    new ObjectMapper().readTree(Files.exists(file) ? Files.readString(file) : "{}"));
+            return new GradescopeMetadata(Json.MAPPER.readTree(Files.exists(file) ? Files.readString(file) : "{}"));
         } catch (IOException e) {
             throw new GraderFault(file + " cannot be read: " + e.getMessage(), e);
         }

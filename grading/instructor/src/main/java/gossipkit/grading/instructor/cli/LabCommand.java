@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -172,7 +172,7 @@ final class LabCommand extends Subcommand {
             hidden = true,
             description = "Repeat the trial run of an imported lab, and write its result as JSON.")
     int tryImported(@Parameters(index = "0") String name, @Parameters(index = "1") Path result) throws IOException {
-        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(Labs.whole(name), equipment.kit()));
+        Json.MAPPER.writeValue(result.toFile(), LabTrial.repeat(Labs.whole(name), equipment.kit()));
         return ExitStatus.OK.code();
     }
 

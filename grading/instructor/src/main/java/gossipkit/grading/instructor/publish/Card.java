@@ -3,11 +3,12 @@ package gossipkit.grading.instructor.publish;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
@@ -28,9 +29,7 @@ import java.util.List;
 /** The card of a lab, for a learning platform: what the kit knows of the lab, and the facts that its author adds. */
 public final class Card {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final ObjectReader READER = Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private Card() {}
 
@@ -130,7 +129,7 @@ public final class Card {
     private static JsonNode read(Path file, String advice) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         try {
-            return JSON.readTree(TextFile.contentOf(file));
+            return READER.readTree(TextFile.contentOf(file));
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new UsageError(name + " is not JSON, see line " + line + "; " + advice);

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.imported.CheckLimits;
@@ -75,7 +75,7 @@ final class HandoutProjects {
     /** The projects' files and libraries, and the list of their locations, by path in the handout. */
     SortedMap<String, byte[]> files() {
         SortedMap<String, byte[]> files = new TreeMap<>();
-        ObjectNode places = new ObjectMapper().createObjectNode();
+        ObjectNode places = Json.MAPPER.createObjectNode();
         projects.forEach((lab, project) -> {
             places.putPOJO(lab.id(), project.place());
             if (!project.place().folder().isEmpty()) {

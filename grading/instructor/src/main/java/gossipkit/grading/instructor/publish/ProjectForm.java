@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import static gossipkit.grading.instructor.publish.Contents.README;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.FileRole;
@@ -68,7 +68,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         if (lab.isTestsOnly()) {
             entries.put(
                     ProjectJar.rootOf(lab.id()) + ProjectJar.Folder.INDEX.path(false) + PublicMutants.FILE,
-                    new ObjectMapper().writeValueAsBytes(new GradedMutants(kit, lab).published(withHidden)));
+                    Json.MAPPER.writeValueAsBytes(new GradedMutants(kit, lab).published(withHidden)));
         }
         return entries;
     }
