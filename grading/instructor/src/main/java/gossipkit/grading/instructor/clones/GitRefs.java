@@ -34,7 +34,6 @@ final class GitRefs {
     private static final String FORMER_TIP = "no longer on a branch, as after a forced push";
 
     private final Path git;
-    private final Reftables tables = new Reftables(this::charge);
     private final Map<String, String> refsInTables;
     private long bytesRead;
 
@@ -42,6 +41,7 @@ final class GitRefs {
         this.git = git;
         List<String> names = text(git.resolve("reftable/tables.list")).lines().toList();
         requireAtMost(names.size(), FILES_MAX);
+        Reftables tables = new Reftables(this::charge);
         for (String name : names) {
             if (!name.matches("[\\w-]+\\.(ref|log)")) {
                 throw new UnusableException("has a wrong name in reftable/tables.list: clone it again");
@@ -71,7 +71,10 @@ final class GitRefs {
                 .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
     }
 
-    /** Maps the ids of branch tips, fetched commits and former tips to a phrase that says where each is. */
+    /**
+     * Maps the ids of branch tips, fetched commits and former tips to a phrase that says where each is. Former tips are
+     * unknown in a clone with reftables.
+     */
     Map<String, String> places() throws IOException {
         Map<String, String> branches = new TreeMap<>();
         PACKED_BRANCH
@@ -99,7 +102,6 @@ final class GitRefs {
                 addIds(text(log), FORMER_TIP, places);
             }
         }
-        tables.branchLogs().forEach(line -> addIds(line, FORMER_TIP, places));
         requireAtMost(places.size(), IDS_MAX);
         return places;
     }

@@ -60,25 +60,14 @@ class ReftablesTest {
         assertThat(refs.head()).isEqualTo(id(4));
         assertThat(refs.isDetached()).isFalse();
         assertThat(refs.places())
-                .isEqualTo(Map.of(
-                        id(4).name(),
-                        "on the branch main",
-                        id(3).name(),
-                        "on the branch origin/work",
-                        id(1).name(),
-                        "no longer on a branch, as after a forced push"));
+                .isEqualTo(Map.of(id(4).name(), "on the branch main", id(3).name(), "on the branch origin/work"));
     }
 
     @Test
-    void logsThatGitWroteAreReadInEveryTimeZone() throws IOException {
+    void tablesThatGitWroteAreReadInEveryTimeZone() throws IOException {
         addTablesOfGit();
 
-        assertThat(new GitRefs(git).places())
-                .containsAllEntriesOf(BRANCHES_OF_GIT)
-                .containsEntry(
-                        "04a6e3745d74a3462b2bdb5e89a16391bb7ce910", "no longer on a branch, as after a forced push")
-                .as("the 19 commits that main has had, and the zeros before the first")
-                .hasSize(20);
+        assertThat(new GitRefs(git).places()).isEqualTo(BRANCHES_OF_GIT);
     }
 
     @Test
@@ -121,7 +110,7 @@ class ReftablesTest {
     }
 
     @Test
-    void logsCountWithTheirUnpackedSize() throws IOException {
+    void longLogsAreNotUnpacked() throws IOException {
         addTable(1, table -> {
             table.writeRef(ref("HEAD", 1));
             for (int index = 7_000; index > 0; index--) {
@@ -131,7 +120,7 @@ class ReftablesTest {
         GitRefs refs = new GitRefs(git);
 
         assertThat(refs.head()).isEqualTo(id(1));
-        assertThatThrownBy(refs::places).hasMessageContaining("too many branches");
+        assertThat(refs.places()).isEmpty();
     }
 
     /**
