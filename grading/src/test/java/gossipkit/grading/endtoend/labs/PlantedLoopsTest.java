@@ -2,11 +2,13 @@ package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.javaparser.JavaParser;
-import com.github.javaparser.ParserConfiguration;
-import com.github.javaparser.ast.CompilationUnit;
-import com.github.javaparser.ast.body.MethodDeclaration;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreeScanner;
+import com.sun.source.util.Trees;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.SourceText;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
@@ -34,6 +36,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,9 +60,6 @@ class PlantedLoopsTest {
     /** This lab is small enough to try several of its methods. */
     private static final String SMALL_LAB = "versions";
 
-    private static final JavaParser PARSER =
-            new JavaParser(new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_17));
-
     private static IsolatedSubjects sandbox;
 
     private enum Loop {
@@ -73,8 +74,8 @@ class PlantedLoopsTest {
         }
     }
 
-    /** @param index its place among the methods of that file */
-    private record Site(Lab lab, String file, int index, String name) {}
+    /** @param bodyStart the index in that file after the method's opening brace */
+    private record Site(Lab lab, String file, int bodyStart, String name) {}
 
     @BeforeAll
     static void openSandbox() {
@@ -197,37 +198,41 @@ class PlantedLoopsTest {
 
     private static List<Site> sitesOf(Lab lab) {
         List<Site> sites = new ArrayList<>();
-        reference(lab).forEach((file, source) -> {
-            List<MethodDeclaration> methods = methodsOf(parse(source));
-            for (int index = 0; index < methods.size(); index++) {
-                sites.add(new Site(lab, file, index, methods.get(index).getNameAsString()));
+        reference(lab).forEach((file, source) -> sites.addAll(sitesIn(lab, new SourceText(file, source))));
+        return sites;
+    }
+
+    private static List<Site> sitesIn(Lab lab, SourceText source) {
+        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+                .getTask(null, null, null, SourceText.PARSE_ONLY, null, List.of(source));
+        CompilationUnitTree unit = Uncheck.get(task::parse).iterator().next();
+        List<Site> sites = new ArrayList<>();
+        new TreeScanner<Void, Void>() {
+            @Override
+            public Void visitMethod(MethodTree method, Void unused) {
+                if (method.getBody() != null && method.getReturnType() != null) {
+                    long brace = Trees.instance(task).getSourcePositions().getStartPosition(unit, method.getBody());
+                    sites.add(new Site(
+                            lab,
+                            source.fileName(),
+                            (int) brace + 1,
+                            method.getName().toString()));
+                }
+                return super.visitMethod(method, unused);
             }
-        });
+        }.scan(unit, null);
         return sites;
     }
 
     private static SubjectSources plant(Site site, String statement) {
         SortedMap<String, String> files = new TreeMap<>(reference(site.lab()));
-        CompilationUnit unit = parse(files.get(site.file()));
-        methodsOf(unit)
-                .get(site.index())
-                .getBody()
-                .orElseThrow()
-                .addStatement(0, PARSER.parseStatement(statement).getResult().orElseThrow());
-        files.put(site.file(), unit.toString());
+        StringBuilder source = new StringBuilder(files.get(site.file()));
+        files.put(site.file(), source.insert(site.bodyStart(), statement).toString());
         return new SubjectSources("planted", site.lab(), files);
     }
 
     private static SortedMap<String, String> reference(Lab lab) {
         return Ungradable.orFault(new Subjects().reference(lab)::sources).base().files();
-    }
-
-    private static CompilationUnit parse(String source) {
-        return PARSER.parse(source).getResult().orElseThrow();
-    }
-
-    private static List<MethodDeclaration> methodsOf(CompilationUnit unit) {
-        return unit.findAll(MethodDeclaration.class, method -> method.getBody().isPresent());
     }
 
     private static <T> List<T> shuffled(List<T> values, long seed) {

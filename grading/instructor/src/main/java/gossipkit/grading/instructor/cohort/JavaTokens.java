@@ -1,82 +1,55 @@
 package gossipkit.grading.instructor.cohort;
 
-import com.github.javaparser.GeneratedJavaParserConstants;
-import com.github.javaparser.GeneratedJavaParserTokenManager;
-import com.github.javaparser.JavaToken.Category;
-import com.github.javaparser.SimpleCharStream;
-import com.github.javaparser.StringProvider;
-import com.github.javaparser.Token;
-import com.github.javaparser.TokenMgrException;
-import com.github.javaparser.TokenTypes;
-import com.github.javaparser.UnicodeEscapeProcessingProvider;
+import gossipkit.grading.core.base.JavaLexer;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import javax.lang.model.SourceVersion;
 
 /**
  * The tokens of a source, by their kinds: all names are one kind, and all literals. Comments, imports and the package
- * are left out, as everybody has them alike. Sources are split, not parsed: nothing that nests can exhaust a stack
- * here.
+ * are left out, as everybody has them alike.
  */
 final class JavaTokens {
 
     /** No protocol is that long; what follows is not compared. */
     private static final int COUNT_MAX = 100_000;
 
-    /** Also not compared: a comment without end would take the lexer long. */
-    private static final int CHARS_MAX = 500_000;
+    /** Also matches a doubled backslash, after which a u begins no escape. */
+    private static final Pattern UNICODE_ESCAPE = Pattern.compile("\\\\(?:\\\\|u+(\\p{XDigit}{4}))");
 
+    private static final int HEXADECIMAL = 16;
     private static final int NAME = -1;
     private static final int LITERAL = -2;
 
-    private final GeneratedJavaParserTokenManager lexer;
+    private JavaTokens() {}
 
-    private JavaTokens(String source) {
-        lexer = new GeneratedJavaParserTokenManager(
-                new SimpleCharStream(new UnicodeEscapeProcessingProvider(new StringProvider(source))));
-    }
-
-    /** What follows a character that is no Java is left out. */
     static int[] of(String source) {
-        return new JavaTokens(source.substring(0, Math.min(source.length(), CHARS_MAX))).kinds();
-    }
-
-    private int[] kinds() {
         IntStream.Builder kinds = IntStream.builder();
-        int kind = next();
-        for (int count = 0; kind != GeneratedJavaParserConstants.EOF && count < COUNT_MAX; count++) {
-            if (kind == GeneratedJavaParserConstants.IMPORT || kind == GeneratedJavaParserConstants.PACKAGE) {
-                skipDeclaration();
+        boolean isSkipped = false;
+        for (String token : JavaLexer.tokens(UNICODE_ESCAPE.matcher(source).replaceAll(JavaTokens::unescaped))) {
+            if (isSkipped || token.equals("import") || token.equals("package")) {
+                isSkipped = !token.equals(";");
             } else {
-                kinds.add(normal(kind));
+                kinds.add(kindOf(token));
             }
-            kind = next();
         }
-        return kinds.build().toArray();
+        return kinds.build().limit(COUNT_MAX).toArray();
     }
 
-    private void skipDeclaration() {
-        int kind = next();
-        while (kind != GeneratedJavaParserConstants.SEMICOLON && kind != GeneratedJavaParserConstants.EOF) {
-            kind = next();
-        }
+    private static String unescaped(MatchResult escape) {
+        String digits = escape.group(1);
+        return Matcher.quoteReplacement(
+                digits == null ? escape.group() : Character.toString(Integer.parseInt(digits, HEXADECIMAL)));
     }
 
-    /** The next one that is neither white space nor a comment. */
-    private int next() {
-        try {
-            Token token = lexer.getNextToken();
-            // The end is white space too, and comes again and again.
-            while (TokenTypes.isWhitespaceOrComment(token.kind) && token.kind != GeneratedJavaParserConstants.EOF) {
-                token = lexer.getNextToken();
-            }
-            return token.kind;
-        } catch (TokenMgrException noJava) {
-            return GeneratedJavaParserConstants.EOF;
+    private static int kindOf(String token) {
+        // Unlike later releases, Java 8 takes an underscore for a name.
+        if (JavaLexer.isWord(token) && !SourceVersion.isKeyword(token, SourceVersion.RELEASE_8)) {
+            return NAME;
         }
-    }
-
-    private static int normal(int kind) {
-        Category category = TokenTypes.getCategory(kind);
-        boolean isName = category.isIdentifier() || kind == GeneratedJavaParserConstants.UNNAMED_PLACEHOLDER;
-        return isName ? NAME : category.isLiteral() ? LITERAL : kind;
+        char first = token.charAt(0);
+        return first == '"' || first == '\'' || Character.isDigit(first) ? LITERAL : token.hashCode();
     }
 }

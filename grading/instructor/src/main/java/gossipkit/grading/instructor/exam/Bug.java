@@ -1,8 +1,5 @@
 package gossipkit.grading.instructor.exam;
 
-import com.github.javaparser.JavaParser;
-import com.github.javaparser.ParserConfiguration;
-import com.github.javaparser.ast.body.MethodDeclaration;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Lab;
@@ -99,26 +96,10 @@ public record Bug(KnownMutant mutant, String source) {
     public String rearranged(long seed) {
         List<String> lines = new ArrayList<>(source.lines().toList());
         List<String> methods = new ArrayList<>();
-        ParserConfiguration anyJava =
-                new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_25);
-        for (MethodDeclaration method : new JavaParser(anyJava)
-                .parse(source)
-                .getResult()
-                .orElseThrow()
-                .getTypes()
-                .getLast()
-                .orElseThrow()
-                .getMethods()) {
-            if (method.isPrivate()) {
-                int first = method.getComment()
-                        .flatMap(comment -> comment.getBegin())
-                        .or(method::getBegin)
-                        .orElseThrow()
-                        .line;
-                List<String> own = lines.subList(first - 1, method.getEnd().orElseThrow().line);
-                methods.add(String.join("\n", own));
-                Collections.fill(own, "");
-            }
+        for (MethodLines method : MethodLines.ofPrivateMethods(source)) {
+            List<String> own = lines.subList(method.first() - 1, method.last());
+            methods.add(String.join("\n", own));
+            Collections.fill(own, "");
         }
         Collections.shuffle(methods, new Random(seed));
         lines.add(lines.lastIndexOf("}"), String.join("\n\n", methods));

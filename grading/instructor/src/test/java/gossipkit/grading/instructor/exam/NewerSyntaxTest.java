@@ -6,7 +6,7 @@ import gossipkit.grading.instructor.cohort.Fingerprinting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Hunts and the search for copies read sources without javac. */
+/** Hunts and the search for copies read sources of a newer Java than the kit runs on. */
 class NewerSyntaxTest {
     private static final String SOURCE = """
             import module java.base;
