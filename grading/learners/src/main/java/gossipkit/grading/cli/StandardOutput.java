@@ -10,7 +10,6 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** The standard output of the commands. Unlike {@code System.out}, it reports a failed write in the exit code. */
@@ -21,25 +20,17 @@ final class StandardOutput extends OutputStream {
             Pattern.compile("(?i)broken pipe|pipe is being closed|pipe has been ended");
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
-    private final PrintWriter writer =
-            new PrintWriter(new OutputStreamWriter(this, charset("stdout", System.getProperties())), true);
+    private final PrintWriter writer = new PrintWriter(new OutputStreamWriter(this, charset()), true);
     private volatile IOException failure;
 
     /** Standard error, in the encoding that its reader expects. */
     static PrintWriter errors() {
-        return new PrintWriter(new OutputStreamWriter(System.err, charset("stderr", System.getProperties())), true);
+        return new PrintWriter(new OutputStreamWriter(System.err, charset()), true);
     }
 
-    /**
-     * A Windows console has its own code page; files and pipes get UTF-8. Java 17 sets {@code sun.stdout.encoding} for
-     * a console. Later versions set {@code stdout.encoding}, which equals {@code native.encoding} without a console.
-     */
-    static Charset charset(String stream, Properties system) {
-        String console = system.getProperty(stream + ".encoding", "");
-        if (console.isEmpty() || console.equals(system.getProperty("native.encoding"))) {
-            console = system.getProperty("sun." + stream + ".encoding", "UTF-8");
-        }
-        return Charset.isSupported(console) ? Charset.forName(console) : StandardCharsets.UTF_8;
+    /** A Windows console has its own code page. Files and pipes get UTF-8. */
+    private static Charset charset() {
+        return Terminal.hasTerminal() ? System.console().charset() : StandardCharsets.UTF_8;
     }
 
     PrintWriter writer() {
