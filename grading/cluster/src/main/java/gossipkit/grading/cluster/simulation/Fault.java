@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.simulation.Quantities.Range;
+import gossipkit.grading.core.base.Durations;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ record Fault(Blow blow, List<Chosen> who, Duration from, Duration to) {
      */
     static Fault instant(Blow blow, String text) {
         int at = at(text);
-        Duration when = Quantities.duration(text.substring(at + 1));
+        Duration when = Durations.parse(text.substring(at + 1));
         return new Fault(blow, List.of(Chosen.parse(text.substring(0, at))), when, when);
     }
 

@@ -1,6 +1,6 @@
 package gossipkit.grading.cluster.simulation;
 
-import java.math.BigDecimal;
+import gossipkit.grading.core.base.Durations;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 /** Numbers with their units, as a user writes them. Each throws {@link IllegalArgumentException} for anything else. */
 final class Quantities {
 
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,30}(?:\\.[0-9]{1,30})?)(ms|s|m|h)");
-    private static final Pattern RANGE = Pattern.compile("([0-9.]+)(ms|s|m|h)?\\.\\.([0-9.]+(ms|s|m|h))");
+    private static final Pattern RANGE = Pattern.compile("([0-9.]+)([a-z]+)?\\.\\.([0-9.]+([a-z]+))");
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]+)?)%");
     private static final Pattern SHARE = Pattern.compile("0(?:\\.[0-9]+)?|1(?:\\.0+)?");
     private static final Pattern JAVA_DURATION =
@@ -21,30 +20,6 @@ final class Quantities {
 
     /** How long a latency is at least and at most. */
     record Range(Duration min, Duration max) {}
-
-    /** {@code 250ms}, {@code 1.5s}, {@code 2m}: whole milliseconds. */
-    static Duration duration(String text) {
-        Matcher parts = DURATION.matcher(text);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a time, such as 250ms, 10s, 1.5s or 2m");
-        }
-        BigDecimal unitMillis = new BigDecimal(
-                switch (parts.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    default -> 3_600_000;
-                });
-        BigDecimal number = new BigDecimal(parts.group(1));
-        if (number.compareTo(BigDecimal.valueOf(WHOLE_MAX + 1)) >= 0) {
-            throw new IllegalArgumentException("'" + text + "' is too long: at most " + WHOLE_MAX + parts.group(2));
-        }
-        try {
-            return Duration.ofMillis(number.multiply(unitMillis).longValueExact());
-        } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number of milliseconds", e);
-        }
-    }
 
     /** A time as a user writes it. */
     static String text(Duration time) {
@@ -61,12 +36,12 @@ final class Quantities {
     static Range range(String text) {
         Matcher parts = RANGE.matcher(text);
         if (!parts.matches()) {
-            Duration both = duration(text);
+            Duration both = Durations.parse(text);
             return new Range(both, both);
         }
         String unit = parts.group(2) == null ? parts.group(4) : parts.group(2);
-        Duration min = duration(parts.group(1) + unit);
-        Duration max = duration(parts.group(3));
+        Duration min = Durations.parse(parts.group(1) + unit);
+        Duration max = Durations.parse(parts.group(3));
         if (min.compareTo(max) > 0) {
             throw new IllegalArgumentException("'" + text + "' begins after its end");
         }

@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.simulation.Fault.Blow;
+import gossipkit.grading.core.base.Durations;
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,7 +22,7 @@ public final class ScenarioKey {
             "for",
             "TIME",
             "Length of the run in virtual time (default 60s; quorum: 6s).",
-            (run, text) -> run.withLength(Quantities.duration(text)));
+            (run, text) -> run.withLength(Durations.parse(text)));
     public static final Key LATENCY = Key.of(
             "latency",
             "MIN..MAX",

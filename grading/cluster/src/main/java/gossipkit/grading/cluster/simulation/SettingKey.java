@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.simulation;
 
+import gossipkit.grading.core.base.Durations;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.lang.reflect.RecordComponent;
@@ -42,7 +43,7 @@ final class SettingKey {
                                 .map(Lab::id)
                                 .collect(Collectors.joining(" or ")));
             }
-            return run.withConfig(part, isTime ? Quantities.duration(text) : Quantities.whole(text));
+            return run.withConfig(part, isTime ? Durations.parse(text) : Quantities.whole(text));
         });
     }
 

@@ -12,20 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QuantitiesTest {
 
-    @ParameterizedTest
-    @CsvSource({"0ms,0", "250ms,250", "10s,10000", "1.5s,1500", "0.001s,1", "2m,120000", "1h,3600000"})
-    void readsTimes(String text, long millis) {
-        assertThat(Quantities.duration(text)).isEqualTo(Duration.ofMillis(millis));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "10", "s", "-1s", "1.s", "1 s", "1.5ms", "1s2ms", "99999999999s"})
-    void refusesWhatIsNoTime(String text) {
-        assertThatThrownBy(() -> Quantities.duration(text))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("'" + text + "'");
-    }
-
     @Test
     void readsRanges() {
         assertThat(Quantities.range("10..50ms")).isEqualTo(new Range(Duration.ofMillis(10), Duration.ofMillis(50)));

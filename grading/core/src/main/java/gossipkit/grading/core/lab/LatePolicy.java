@@ -1,10 +1,11 @@
 package gossipkit.grading.core.lab;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +27,6 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
     private static final String MAX_DAYS = "maxDays";
     private static final int DAYS_MAX = 365;
     private static final Pattern COST = Pattern.compile("(100|\\d\\d?(?:\\.\\d{1,4})?)\\h*(%?)");
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\h*(m|min|h|d)|0");
 
     static LatePolicy read(CardNode late) {
         late.entriesAmong(List.of(GRACE, PER_DAY, MAX_DAYS), "key");
@@ -35,23 +35,25 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
             throw late.get(PER_DAY).wrong("must be points such as 10, or a percentage such as 10%, from 0 to 100");
         }
         return new LatePolicy(
-                late.find(GRACE).map(LatePolicy::duration).orElse(Duration.ZERO),
+                late.find(GRACE).map(LatePolicy::grace).orElse(Duration.ZERO),
                 new BigDecimal(cost.group(1)),
                 !cost.group(2).isEmpty(),
                 late.find(MAX_DAYS).map(days -> days.number(0, DAYS_MAX)));
     }
 
-    private static Duration duration(CardNode node) {
-        Matcher parts = DURATION.matcher(node.text().strip());
-        if (!parts.matches()) {
-            throw node.wrong("must be minutes, hours or days, such as 15m, 2h or 1d");
+    /** Only whole minutes, because the kit stores and shows the grace in minutes. */
+    private static Duration grace(CardNode node) {
+        String advice = "must be minutes, hours or days, such as 15m, 2h or 1d";
+        Duration grace;
+        try {
+            grace = Durations.parse(node.text().strip());
+        } catch (IllegalArgumentException e) {
+            throw node.wrong(advice);
         }
-        long count = Long.parseLong(Objects.toString(parts.group(1), "0"));
-        return switch (Objects.toString(parts.group(2), "m")) {
-            case "d" -> Duration.ofDays(count);
-            case "h" -> Duration.ofHours(count);
-            default -> Duration.ofMinutes(count);
-        };
+        if (!grace.equals(grace.truncatedTo(ChronoUnit.MINUTES))) {
+            throw node.wrong(advice + ", and come to whole minutes");
+        }
+        return grace;
     }
 
     void write(ObjectNode late) {

@@ -156,6 +156,7 @@ public class CourseSettingsTest {
             labs:/  sets:/    late: {perDay: 5}             | 3: late needs a deadline
             labs:/  sets: {deadline: 2027-03-01,/    late: {perDay: 110%}}         | 3: perDay must be points
             labs:/  sets: {deadline: 2027-03-01,/    late: {perDay: 5, grace: 15}} | 3: grace must be minutes
+            labs:/  sets: {deadline: 2027-03-01,/    late: {perDay: 5, grace: 90s}} | 3: grace must be minutes
             labs:/  sets: {deadline: 2027-03-01,/    late: {perday: 5}}            | 3: there is no key "perday"
             labs:/  sets:/    parts: {code: 60, tests: 30}  | 3: parts add up to 90, not to 100
             labs:/  sets:/    parts: {code: 60, days: 40}   | 3: days cannot be the name of a part
