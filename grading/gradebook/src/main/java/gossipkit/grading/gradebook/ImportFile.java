@@ -40,6 +40,10 @@ public final class ImportFile {
     private final RosterFormat format;
     private final MarkColumn column;
     private final int comments;
+
+    /** The platform would store the comments as they are uploaded, so a wrong guess of their letters would stay. */
+    private final boolean omitsComments;
+
     private final String kind;
     private final ExportRecord exported;
     private final boolean overwrite;
@@ -54,6 +58,7 @@ public final class ImportFile {
         this.format = LearningPlatform.formatOf(roster);
         this.column = format.column(assignment);
         this.comments = roster.indexOf(COMMENTS);
+        this.omitsComments = comments != column.index() && roster.hasGuessedLetters(comments);
         this.kind = kind;
         this.exported = exported;
         this.overwrite = overwrite;
@@ -99,6 +104,13 @@ public final class ImportFile {
         return Optional.of(format.table().source() + " lacks " + MarksSummary.counted(missing, "mark", "marks")
                 + " of the last export. If you have uploaded that, download the roster again:"
                 + " with an outdated one, the next upload can replace marks that you have entered since");
+    }
+
+    /** A warning if the files to upload lack the roster's column of comments. */
+    public Optional<String> whyWithoutComments() {
+        return Optional.of(format.table().source() + " is not UTF-8, so the files to upload have no comments, which"
+                        + " could replace yours with wrong letters. To upload comments too, save it as \"CSV UTF-8\"")
+                .filter(any -> omitsComments);
     }
 
     private Optional<String> whyKept(RosterCell cell, Mark mark) {
@@ -179,7 +191,7 @@ public final class ImportFile {
     }
 
     private boolean hasComments() {
-        return comments >= 0 && comments != column.index();
+        return comments >= 0 && comments != column.index() && !omitsComments;
     }
 
     /** The whole roster, with those marks in it. */
@@ -203,7 +215,9 @@ public final class ImportFile {
             rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));
         }
         marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
-        List<Integer> written = format.writtenColumns(column);
+        List<Integer> written = format.writtenColumns(column).stream()
+                .filter(index -> index != comments || !omitsComments)
+                .toList();
         return format.text(IntStream.range(0, rows.size())
                 .filter(line -> line == 0 || isWritten.test(line - 1))
                 .mapToObj(rows::get)

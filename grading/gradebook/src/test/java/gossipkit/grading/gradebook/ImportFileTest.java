@@ -4,9 +4,11 @@ import static gossipkit.grading.gradebook.TestCourse.CANVAS;
 import static gossipkit.grading.gradebook.TestCourse.MOODLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +157,35 @@ class ImportFileTest {
 
         assertThat(row.replace("\"", ""))
                 .isEqualTo("Participant 7,Emmy," + newGrade + ",20," + newComment.replace("#", "a &lt;remark>"));
+    }
+
+    @Test
+    void aGuessedCodePageNeverChangesACommentOnThePlatform() throws IOException {
+        Charset polish = Charset.forName("Windows-1250");
+        String roster = WORKSHEET + "Participant 7\tEmmy\t\t20\t\nParticipant 8\tMałgorzata\t\t20\t";
+
+        assertThat(new TestCourse(folder, roster + "mały błąd", polish)
+                        .handIn("emmy")
+                        .imported())
+                .startsWith("Identifier,Full name,Grade,Maximum grade", "Participant 7,Emmy,17.50,20");
+        assertThat(new TestCourse(folder, roster + "dobrze", polish)
+                        .handIn("emmy")
+                        .imported()
+                        .get(2))
+                .endsWith(",,20,dobrze");
+    }
+
+    @Test
+    void aMarkFollowsTheIdIfTheCodePageIsGuessedWrongly() throws IOException {
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names are not UTF-8 here");
+        String roster = WORKSHEET + "Participant 8\tMałgorzata Dąbrowska\t\t20\t";
+        TestCourse course = new TestCourse(folder, roster, Charset.forName("Windows-1250"));
+
+        assertThat(course.handIn("Małgorzata Dąbrowska_8_assignsubmission_file")
+                        .imported()
+                        .get(1))
+                .startsWith("Participant 8,")
+                .contains(",17.50,");
     }
 
     @Test

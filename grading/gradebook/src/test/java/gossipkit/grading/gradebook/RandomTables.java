@@ -99,8 +99,8 @@ record RandomTables(RandomClass course, Random random) {
 
     /** A code page loses the letters that it does not have, as it does in Excel. */
     private byte[] encoded(String text) {
-        Charset charset = Charset.forName(
-                pick(List.of("UTF-8", "UTF-8", "UTF-16", "UTF-16LE", "Windows-1252", "Windows-1250", "Windows-1251")));
+        Charset charset = Charset.forName(pick(
+                List.of("UTF-8", "UTF-8", "UTF-16", "x-UTF-16LE-BOM", "Windows-1252", "Windows-1250", "Windows-1251")));
         String header = text.substring(0, text.indexOf("@"));
         if (!charset.newEncoder().canEncode(header)) {
             return ("\ufeff" + text).getBytes(StandardCharsets.UTF_8);

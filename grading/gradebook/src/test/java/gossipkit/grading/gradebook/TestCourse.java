@@ -16,6 +16,8 @@ import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ public final class TestCourse {
     """;
 
     private final Path folder;
+    private final Charset charset;
     private final Table table;
     private final Roster roster;
     private String column = "swim";
@@ -56,7 +59,12 @@ public final class TestCourse {
     private Gradebook book;
 
     public TestCourse(Path parent, String roster) throws IOException {
+        this(parent, roster, StandardCharsets.UTF_8);
+    }
+
+    TestCourse(Path parent, String roster, Charset charset) throws IOException {
         this.folder = Files.createTempDirectory(parent, "course");
+        this.charset = charset;
         this.table = table(roster, Roster.LAYOUT);
         this.roster = Roster.of(table);
     }
@@ -167,7 +175,7 @@ public final class TestCourse {
 
     private Table table(String text, TableLayout layout) {
         try {
-            return Table.read(Files.writeString(folder.resolve("sheet.csv"), text), layout, warning -> {});
+            return Table.read(Files.writeString(folder.resolve("sheet.csv"), text, charset), layout, warning -> {});
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

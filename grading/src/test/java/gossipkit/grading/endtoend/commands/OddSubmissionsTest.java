@@ -83,7 +83,7 @@ class OddSubmissionsTest {
         for (String name : List.of("Müller, Jörg", "=SUM(A1)", "O'Brien \"Bob\"", "-rf", "a b", "山田太郎")) {
             write(name + "/" + FILE, TEXT);
         }
-        for (String encoding : List.of("ISO-8859-1", "windows-1252", "UTF-16", "UTF-16LE")) {
+        for (String encoding : List.of("ISO-8859-1", "windows-1252", "UTF-16", "x-UTF-16LE-BOM")) {
             write(encoding + "/" + FILE, TEXT.getBytes(Charset.forName(encoding)));
         }
         write("mark/" + FILE, "\ufeff" + TEXT);

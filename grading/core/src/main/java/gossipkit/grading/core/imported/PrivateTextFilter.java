@@ -18,7 +18,7 @@ public final class PrivateTextFilter {
 
     /** A document or build file without its marked parts. Any other file keeps its bytes. */
     public static byte[] of(String path, byte[] content) {
-        String text = DOCUMENT_OR_BUILD_FILE.matcher(path).matches() ? TextFile.decode(content) : "";
+        String text = DOCUMENT_OR_BUILD_FILE.matcher(path).matches() ? TextFile.requireText(path, content) : "";
         return SolutionMarkers.in(path, text).isEmpty()
                 ? content
                 : SolutionMarkers.strip(path, text).getBytes(StandardCharsets.UTF_8);

@@ -205,6 +205,10 @@ final class SubmissionInventory {
             others.add(path);
             return;
         }
+        if (TextFile.isUnmarkedUtf16(TextFile.decode(beginning))) {
+            problems.put(path, new Ungradable(Verdict.NOT_COMPILED, name, path + " " + TextFile.UNMARKED_UTF_16));
+            return;
+        }
         SourceOutline outline = outline(bytes);
         typeCount += outline.types().size();
         if (typeCount > TYPES_MAX) {

@@ -301,12 +301,21 @@ class SubjectFinderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "ISO-8859-1", "windows-1252", "UTF-16", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "ISO-8859-1", "windows-1252", "UTF-16", "x-UTF-16LE-BOM"})
     void textMayHaveTheEncodingOfAnyEditor(String encoding) throws Exception {
         String text = "// l'été\n" + PROTOCOL;
         Path file = Files.writeString(folder.resolve("GossipProtocol.java"), text, Charset.forName(encoding));
 
         assertThat(find(file).files()).containsOnly(entry("GossipProtocol.java", text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAMarkIsRefusedWithItsCause(String encoding) throws Exception {
+        Path file = Files.writeString(folder.resolve("GossipProtocol.java"), PROTOCOL, Charset.forName(encoding));
+
+        assertThat(reason(file, Verdict.NOT_COMPILED))
+                .isEqualTo("GossipProtocol.java looks like UTF-16 without a byte order mark: save it as UTF-8");
     }
 
     @Test

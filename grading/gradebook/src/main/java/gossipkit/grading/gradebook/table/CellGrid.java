@@ -12,6 +12,7 @@ final class CellGrid {
 
     private final String source;
     private final Optional<Character> separator;
+    private final boolean isEncodingGuessed;
     private final List<Line> lines = new ArrayList<>();
     private Optional<UsageError> readError = Optional.empty();
 
@@ -24,9 +25,10 @@ final class CellGrid {
     }
 
     /** {@code source} names the file and sheet in messages. A sheet has no separator. */
-    CellGrid(String source, Optional<Character> separator) {
+    CellGrid(String source, Optional<Character> separator, boolean isEncodingGuessed) {
         this.source = source;
         this.separator = separator;
+        this.isEncodingGuessed = isEncodingGuessed;
     }
 
     /** Adds a line, unless it is empty. Returns false if a limit is exceeded, and reading should stop. */
@@ -91,6 +93,10 @@ final class CellGrid {
 
     Optional<Character> separator() {
         return separator;
+    }
+
+    boolean isEncodingGuessed() {
+        return isEncodingGuessed;
     }
 
     List<Line> lines() {

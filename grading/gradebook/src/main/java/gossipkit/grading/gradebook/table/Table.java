@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook.table;
 
 import gossipkit.grading.core.base.UsageError;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,13 @@ public final class Table {
     /** The file, and the sheet if there is one, for messages. */
     public String source() {
         return header.grid().source();
+    }
+
+    /** Whether the column has letters that depend on a guess of the file's code page. */
+    public boolean hasGuessedLetters(int column) {
+        return header.grid().isEncodingGuessed()
+                && rows.stream()
+                        .anyMatch(row -> !StandardCharsets.US_ASCII.newEncoder().canEncode(row.cell(column)));
     }
 
     public List<String> header() {

@@ -5,14 +5,17 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.lang3.StringUtils;
 
 /** Splits a file into one {@link CellGrid} per possible separator or sheet. The file's content decides its format. */
 final class TableFile {
@@ -20,6 +23,8 @@ final class TableFile {
     static final String HOW_TO_SAVE = "save it as \"CSV UTF-8\" or as .xlsx";
 
     private static final int BYTES_MAX = 20_000_000;
+    private static final int EXAMPLE_CHARS_MAX = 40;
+    private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]*");
 
     /** In order of preference. The comma is late in the list, because it also occurs in names and numbers. */
     private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
@@ -41,24 +46,48 @@ final class TableFile {
         if (start.equals(XLS_OR_ENCRYPTED_MAGIC)) {
             throw new UsageError(name + " is an .xls workbook, or has a password: " + HOW_TO_SAVE + ", without one");
         }
-        String text = TableDecoder.decode(name, bytes, warnings);
+        String text = decode(name, bytes, warnings);
         // Excel may put "sep=;" in the first line. The line is emptied, not removed, to keep the line numbers.
         String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
+        boolean isGuessed = !TextFile.isUnicode(bytes);
         // The first separator is always tried, so that a table of one column gets a grid.
         return SEPARATORS.stream()
                 .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
-                .map(separator -> split(name, table, separator))
+                .map(separator -> split(name, table, separator, isGuessed))
                 .toList();
     }
 
-    private static CellGrid split(String name, String text, char separator) {
+    /** Excel's plain "CSV" is in the code page of the user's Windows, and the file does not say which. */
+    private static String decode(String name, byte[] bytes, Consumer<String> warnings) {
+        String text = TextFile.requireText(name, bytes);
+        if (text.indexOf('\0') >= 0 || text.startsWith("%PDF")) {
+            throw new UsageError(name + " is not a table that the kit can read: " + HOW_TO_SAVE);
+        }
+        if (TextFile.isUnicode(bytes)) {
+            return text;
+        }
+        Charset codePage = TextFile.guessCodePage(bytes);
+        String guessed = TextFile.decode(bytes, codePage);
+        String example = NON_ASCII_WORD
+                .matcher(guessed)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+        warnings.accept(name + " is not UTF-8. It was read as " + StringUtils.capitalize(codePage.name())
+                + ", which gives \"" + Harmless.part(example, EXAMPLE_CHARS_MAX)
+                + "\". To be sure of all names, save it as \"CSV UTF-8\"");
+        return guessed;
+    }
+
+    private static CellGrid split(String name, String text, char separator, boolean isGuessed) {
         CSVFormat format = CSVFormat.DEFAULT
                 .builder()
                 .setDelimiter(separator)
                 .setIgnoreSurroundingSpaces(true)
                 .setIgnoreEmptyLines(false)
                 .get();
-        CellGrid grid = new CellGrid(name, Optional.of(separator));
+        CellGrid grid = new CellGrid(name, Optional.of(separator), isGuessed);
         long line = 1;
         try (CSVParser parser = CSVParser.parse(text, format)) {
             for (CSVRecord cells : parser) {

@@ -111,7 +111,7 @@ final class Workbook {
 
     private CellGrid read(Sheet sheet) throws IOException {
         String name = Harmless.part(sheet.getName(), SHEET_NAME_CHARS_MAX);
-        CellGrid grid = new CellGrid(file + ", sheet \"" + name + "\"", Optional.empty());
+        CellGrid grid = new CellGrid(file + ", sheet \"" + name + "\"", Optional.empty(), false);
         try (Stream<org.dhatim.fastexcel.reader.Row> rows = sheet.openStream()) {
             Iterator<org.dhatim.fastexcel.reader.Row> each = rows.iterator();
             boolean more = true;

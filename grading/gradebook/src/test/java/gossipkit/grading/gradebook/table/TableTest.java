@@ -94,8 +94,8 @@ class TableTest {
     @ParameterizedTest
     @CsvSource({
         "Windows-1252,Françoise Müller-Søndergaard",
-        "Windows-1250,Małgorzata Dąbrowska",
-        "Windows-1250,Přemysl Dvořák",
+        "Windows-1252,Jörg Größe",
+        "Windows-1252,João Conceição",
         "Windows-1251,Софья Ковалевская"
     })
     void aCodePageIsRecognisedAndNamed(String codePage, String name) throws IOException {
@@ -103,8 +103,21 @@ class TableTest {
         assertThat(warnings).singleElement().asString().contains("is not UTF-8", codePage, "CSV UTF-8");
     }
 
+    @Test
+    void theWarningShowsAWrongGuess() throws IOException {
+        assertThat(rows("Małgorzata;1;a".getBytes(Charset.forName("Windows-1250"))))
+                .containsExactly("Ma³gorzata/1/a");
+        assertThat(warnings).singleElement().asString().contains("read as Windows-1252, which gives \"Ma³gorzata\"");
+    }
+
+    @Test
+    void utf16WithoutAMarkIsRefusedWithItsCause() {
+        assertThatThrownBy(() -> rows("Paul;1;a".getBytes(Charset.forName("UTF-16LE"))))
+                .hasMessageContaining("UTF-16 without a byte order mark");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void unicodeNeedsNoWarning(String encoding) throws IOException {
         assertThat(rows("Paul Erdős\t1\ta".getBytes(Charset.forName(encoding)))).containsExactly("Paul Erdős/1/a");
         assertThat(warnings).isEmpty();

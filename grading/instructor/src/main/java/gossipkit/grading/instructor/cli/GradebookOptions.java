@@ -157,6 +157,7 @@ final class GradebookOptions {
         Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
                 .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));
         importFile.flatMap(file -> file.whyOutdated(learners.orElseThrow())).ifPresent(kept::warn);
+        importFile.flatMap(ImportFile::whyWithoutComments).ifPresent(kept::warn);
         Submissions submissions = Submissions.in(folder, kept.out(), learners);
         Gradebook gradebook = new Gradebook(
                 learners.orElseGet(() -> Roster.of(submissions.all())),

@@ -25,7 +25,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         System.setProperty(
                 "ares.security.trustedpackages",
                 "gossipkit.grading.,gossipkit.mutants.,gossipkit.templates.,picocli.,com.fasterxml.,"
-                        + "gg.jte.,org.pitest.,org.jline.,org.snakeyaml.");
+                        + "gg.jte.,org.pitest.,org.jline.,org.snakeyaml.,org.mozilla.universalchardet.");
     }
 
     private final Map<String, byte[]> tests;
