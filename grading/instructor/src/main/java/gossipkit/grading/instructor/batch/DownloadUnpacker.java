@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
@@ -29,9 +30,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.io.IOUtils;
 
 /** Unpacks a platform's zip of submissions into a temporary folder for a batch. Closing deletes the folder. */
@@ -42,6 +43,9 @@ public final class DownloadUnpacker implements AutoCloseable {
     private static final int NAME_BYTES_MAX = 255;
     private static final int NAME_END_CHARS = 30;
     private static final int HASH_CHARS = 8;
+
+    /** The zip format's default for names. Windows Explorer writes it, or a close relative. */
+    private static final Charset OEM_CODE_PAGE = Charset.forName("IBM437");
 
     private final List<TemporaryFolder> folders = new ArrayList<>();
     private final Map<Path, String> damageByFile = new LinkedHashMap<>();
@@ -58,11 +62,11 @@ public final class DownloadUnpacker implements AutoCloseable {
         }
         Path folder = newFolder().normalize();
         try (ZipFile zip = open(download)) {
-            if (zip.size() > FILES_MAX
-                    || zip.stream().mapToDouble(ZipEntry::getSize).sum() > BYTES_MAX) {
-                throw new ZipException("it holds more than " + FILES_MAX + " files or 4 GB");
+            List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
+            if (entries.stream().mapToDouble(ZipArchiveEntry::getSize).sum() > BYTES_MAX) {
+                throw new ZipException("it holds more than 4 GB");
             }
-            for (ZipEntry entry : Collections.list(zip.entries())) {
+            for (ZipArchiveEntry entry : entries) {
                 extract(zip, entry, folder);
             }
             try (Stream<Path> files = Files.walk(folder)) {
@@ -89,18 +93,29 @@ public final class DownloadUnpacker implements AutoCloseable {
                 .map(damageByFile::get);
     }
 
-    /** If the entries' names are not UTF-8, reads them in the zip format's original code page. */
+    /**
+     * commons-compress makes an object for each entry before any can be counted, so the JDK looks first. It also
+     * refuses a password, and methods of compression that allocate what the archive asks for.
+     */
     private static ZipFile open(Path download) throws IOException {
-        try {
-            return new ZipFile(download.toFile());
-        } catch (ZipException perhapsNotUtf8) {
-            return new ZipFile(download.toFile(), Charset.forName("IBM437"));
+        try (var zip = new java.util.zip.ZipFile(download.toFile(), OEM_CODE_PAGE)) {
+            if (zip.size() > FILES_MAX) {
+                throw new ZipException("it holds more than " + FILES_MAX + " files");
+            }
         }
+        return ZipFile.builder().setPath(download).get();
+    }
+
+    /** The library knows a name's encoding only if the zip declares it. macOS writes UTF-8 without saying so. */
+    private static String nameOf(ZipArchiveEntry entry) {
+        return entry.getNameSource() == ZipArchiveEntry.NameSource.NAME
+                ? TextFile.decode(entry.getRawName(), OEM_CODE_PAGE)
+                : entry.getName();
     }
 
     /** Throws only if a top-level file or folder cannot be created. Other lost sources go to {@link #damageIn}. */
-    private void extract(ZipFile zip, ZipEntry entry, Path folder) throws IOException {
-        String name = entry.getName().replace('\\', '/');
+    private void extract(ZipFile zip, ZipArchiveEntry entry, Path folder) throws IOException {
+        String name = nameOf(entry).replace('\\', '/');
         Path file = folder;
         try {
             for (String part : name.split("/")) {
@@ -147,7 +162,7 @@ public final class DownloadUnpacker implements AutoCloseable {
         }
     }
 
-    private static void copy(ZipFile zip, ZipEntry entry, Path file) throws IOException {
+    private static void copy(ZipFile zip, ZipArchiveEntry entry, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
                 CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
             IOUtils.copyLarge(in, out, 0, entry.getSize());
