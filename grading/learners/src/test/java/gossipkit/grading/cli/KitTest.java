@@ -3,6 +3,7 @@ package gossipkit.grading.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.exercise.swim.Specimen;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -131,7 +132,7 @@ class KitTest {
         kit("grade", "--json");
 
         assertThat(first)
-                .startsWith("{\n  \"schema\": 1,\n  \"kit\": \"1.")
+                .startsWith("{\n  \"schema\": 1,\n  \"kit\": \"" + KitVersion.text())
                 .endsWith("}\n")
                 .isEqualTo(out.toString());
     }
@@ -249,7 +250,7 @@ class KitTest {
         for (String[] arguments : new String[][] {{"-h"}, {"grade", "-h"}, {"replay", "--help"}, {"--version"}}) {
             assertThat(kit(arguments)).isZero();
         }
-        assertThat(out.toString()).contains("grade", "replay", "RUN", "Gossip Kit 1.");
+        assertThat(out.toString()).contains("grade", "replay", "RUN", "Gossip Kit " + KitVersion.text());
     }
 
     private String token() {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
@@ -199,7 +200,7 @@ class CardTest {
     void nothingInItIsLeftToBeFilledIn() throws IOException {
         JsonNode card = card();
 
-        assertThat(card.get("kit_version").asText()).startsWith("1.");
+        assertThat(card.get("kit_version").asText()).isEqualTo(KitVersion.text());
         assertThat(card.at("/metadata/language_version").asText()).isEqualTo("17");
         assertThat(card.at("/metadata/xp_base").asInt()).isEqualTo(200);
         assertThat(card.at("/metadata/xp_bonus_multiplier").asInt()).isEqualTo(3);

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
@@ -96,7 +96,7 @@ public final class JobAdoption {
         JsonNode job;
         JavaRelease java;
         try {
-            job = new JsonMapper().readTree(data);
+            job = Json.MAPPER.readTree(data);
             java = JavaRelease.valueOf(job.path("java").asText(JavaRelease.DEFAULT.name()));
         } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();
