@@ -25,7 +25,7 @@
 <p>Copy the tests that you agree with into the lab, and grade again:</p>
 <ul>
 <li><strong>Hidden:</strong> put each file into <span class="mono">checks/${lab.id()}</span> in your course, and write <code>${"@"}gossipkit.tests.Checks("${found.tasks().get(found.tasks().firstKey())}")</code> above the class, with that file's task.</li>
-<li><strong>Visible:</strong> add them to a test class of your project, run <code>kit lab import ${lab.id()}${lab.isProject() ? "" : " PROJECT"} --update</code> with your <code>--course</code>, and raise their weights from 0 in <span class="mono">lab.yaml</span>.@if(lab.project().hasHiddenTests()) Their inputs may come from your hidden tests.@endif</li>
+<li><strong>Visible:</strong> add them to a test class of your project, run <code>kit lab import ${lab.id()} --update</code> with your <code>--course</code>, and raise their weights from 0 in <span class="mono">lab.yaml</span>.@if(lab.project().hasHiddenTests()) Their inputs may come from your hidden tests.@endif</li>
 </ul>
 @endif
 @for(int index = 0; index < found.tests().size(); index++)

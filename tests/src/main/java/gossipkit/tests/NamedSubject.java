@@ -106,7 +106,7 @@ final class NamedSubject implements Subject.Maker {
 
     /** Throws what the constructor threw, whatever it is: to a check it must look like a plain call. */
     @SuppressWarnings("unchecked")
-    static <E extends Throwable> RuntimeException unwrapped(Throwable thrown) throws E {
+    private static <E extends Throwable> RuntimeException unwrapped(Throwable thrown) throws E {
         throw (E) thrown;
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.importer.migration.CourseMigration;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.report.Schemas;
 import java.io.IOException;
@@ -139,10 +140,11 @@ class LabUpdateTest {
                                 .replaceAll("gossipkit\\.(\\w+\\.)?" + lab, "shop"));
             }
         }
+        new CourseMigration(new CourseFolder(folder.resolve("course")), notice -> {}).run();
 
         assertThat(update(lab, Optional.of(folder.resolve("in")), ""))
-                .contains("New layout", "hidden")
-                .doesNotContain("New check", "In no task");
+                .contains("hidden")
+                .doesNotContain("New check", "Removed check", "In no task");
         Schemas.assertValid(old.resolve("lab.yaml"));
     }
 }

@@ -2,23 +2,14 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.imported.CheckLimits;
 import gossipkit.grading.core.imported.FileRole;
-import gossipkit.grading.core.imported.ProjectBuild;
-import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.lab.CardNode;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.importer.ImportedStarter.Origin;
-import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,27 +20,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The existing version of a lab, from which {@code lab import --update} keeps settings and files. For a first import it
  * is empty. The existing lab need not compile, since the update may be meant to repair it.
  */
 final class EarlierLab {
-    private final String lab;
     private final Path root;
     private final String card;
     private final LabYamlEditor imported;
     private final LabYamlEditor items;
     private final SortedMap<String, FileRole> roles = new TreeMap<>();
     private final SortedSet<String> checks = new TreeSet<>();
-    private final Optional<Lab> oldLayoutLab;
-    private final Supplier<Optional<Lab>> build;
 
     /** @throws UsageError if the lab was not imported, or its lab.yaml is not valid YAML */
-    EarlierLab(CourseFolder course, String lab, JavaRelease release) {
-        this.lab = lab;
+    EarlierLab(CourseFolder course, String lab) {
         root = course.labs().resolve(lab);
         card = exists() ? TextFile.read(course.card(lab)) : LabYaml.EMPTY;
         if (CardNode.read(course.card(lab).toString(), card)
@@ -58,19 +43,10 @@ final class EarlierLab {
                 .isEmpty()) {
             throw new UsageError(lab + " is not an imported lab, so it cannot be updated");
         }
-        Path hidden = root.resolve("tests/src/main/java/gossipkit/tests/" + lab + "/hidden");
-        if (!CourseFolder.files(hidden).isEmpty()) {
-            throw new UsageError("the updated lab has no place for the checks in " + hidden + ": move them to "
-                    + course.checks().resolve(lab));
-        }
         imported = card().in("exercise").in("imported");
         for (FileRole role : FileRole.values()) {
             imported.in("files").texts(role.key()).forEach(path -> roles.put(path, role));
         }
-        build = () -> LegacyImportReader.orCurrent(course, lab)
-                .map(sources -> ProjectBuild.lab((ProjectSources) sources, release));
-        oldLayoutLab = exists() && !course.isProject(lab) ? build.get() : Optional.empty();
-        oldLayoutLab.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
         items = card().in("exercise").in("items");
         items.keys()
                 .forEach(task -> items.in(task).in("weights").keys().forEach(name -> checks.add(task + "." + name)));
@@ -78,21 +54,6 @@ final class EarlierLab {
 
     boolean exists() {
         return Files.exists(root);
-    }
-
-    /** Whether the lab has the layout of releases 1.2.0 and 1.3.0: four modules, and no copy of the project. */
-    boolean hasOldLayout() {
-        return oldLayoutLab.isPresent();
-    }
-
-    /** Whether the lab has strict step limits, so that all tests grade speed too. False if it no longer builds. */
-    boolean isStrict() {
-        try {
-            return exists()
-                    && oldLayoutLab.or(build).filter(CheckLimits::isStrict).isPresent();
-        } catch (UsageError needsRepair) {
-            return false;
-        }
     }
 
     /** Returns a new editor for the lab's lab.yaml. */
@@ -111,17 +72,13 @@ final class EarlierLab {
 
     /** The role that a file keeps, even after a move. An unused file keeps none, since a test may need it now. */
     Optional<FileRole> roleOf(ExerciseSource source) {
-        if (hasOldLayout()) {
-            ProjectOutline outline = oldLayoutLab.orElseThrow().project().outline();
-            Predicate<String> isDeclared = type -> source.types().contains(ClassFiles.simpleName(type));
-            return outline.types().stream()
-                    .filter(isDeclared)
-                    .findFirst()
-                    .map(type -> outline.given().contains(type) ? FileRole.GIVEN : FileRole.LEARNER);
-        }
+        // The lab may have merged the packages under "packages" into one.
+        String name = imported.texts("packages").contains(source.packageName())
+                ? source.file().getFileName().toString()
+                : source.inPackage();
         return roleOf(source.path())
                 .or(() -> roles.keySet().stream()
-                        .filter(path -> ("/" + path).endsWith("/" + source.inPackage()))
+                        .filter(path -> ("/" + path).endsWith("/" + name))
                         .map(roles::get)
                         .min(FileRole::compareTo))
                 .filter(role -> role != FileRole.UNUSED);
@@ -156,11 +113,7 @@ final class EarlierLab {
 
     /** The full names of the test classes of a task. */
     List<String> classesOf(String task) {
-        Stream<String> annotated = oldLayoutLab.stream()
-                .flatMap(old -> CheckCatalogue.shownClasses(old).stream())
-                .filter(type -> type.getAnnotation(Checks.class).value().equals(task))
-                .map(Class::getName);
-        return Stream.concat(annotated, items.in(task).texts("class").stream()).toList();
+        return items.in(task).texts("class");
     }
 
     List<Path> libraries() {
@@ -245,17 +198,15 @@ final class EarlierLab {
         return published().contains(path) && Files.exists(stored) && StarterFiles.isSame(stored, file);
     }
 
-    /** The teacher's own mutants, variants, exclusions and notes, by their paths in the updated lab. */
+    /** The teacher's own mutants, variants, exclusions and notes, by their paths in the lab. */
     SortedMap<String, byte[]> ownFiles() throws IOException {
         SortedMap<String, byte[]> own = new TreeMap<>();
         files("").forEach((path, content) -> {
-            String newPath = path.replace("src/main/resources/gossipkit/mutants/" + lab + "/", "")
-                    .replaceFirst("^solution/(?=[^/]*$)", "mutants/");
             boolean isGenerated = path.startsWith("mutants/failures/")
                     || path.endsWith(".diff")
                             && TextFile.decode(content).lines().anyMatch("origin: pit"::equals);
-            if (newPath.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
-                own.put(newPath, content);
+            if (path.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
+                own.put(path, content);
             }
         });
         return own;

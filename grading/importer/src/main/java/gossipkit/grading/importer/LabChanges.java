@@ -19,17 +19,11 @@ record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
     /** Compares the earlier lab with the one in {@code updated}, and names the backup. */
     String text(Path updated, Path backup) throws IOException {
         List<String> lines = new ArrayList<>();
-        if (earlier.hasOldLayout()) {
-            lines.add(note(
-                    "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
-            lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
-        } else {
-            for (String folder : List.of("project/", "starter/", "lib/", "offered/")) {
-                addChangedFiles(
-                        folder,
-                        CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")),
-                        lines);
-            }
+        for (String folder : List.of("project/", "starter/", "lib/", "offered/")) {
+            addChangedFiles(
+                    folder,
+                    CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")),
+                    lines);
         }
         addChangedChecks(lines);
         draft.roles()

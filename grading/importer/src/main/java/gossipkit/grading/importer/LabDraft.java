@@ -119,7 +119,7 @@ final class LabDraft {
 
     String starterOrigin() {
         if (keptStarter.isPresent()) {
-            return "kept as it was, since you wrote or edited it. To replace it, remove its folder and update again";
+            return "kept as it was, since it may have your edits. To replace it, remove its folder and update again";
         }
         if (starter.origin() != ImportedStarter.Origin.GENERATED) {
             return "your own";

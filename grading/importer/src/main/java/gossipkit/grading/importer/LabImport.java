@@ -12,7 +12,6 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.course.CourseLayout;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectBuild;
-import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -69,8 +68,6 @@ public final class LabImport {
     public String update(Optional<Path> folder, ImportOptions options) {
         if (!Files.exists(target)) {
             throw new UsageError("there is no lab " + target + " to update: correct its name, or leave out --update");
-        } else if (folder.isEmpty() && !course.isProject(lab)) {
-            throw new UsageError(target + " has no copy of your project: name the folder of the exercise");
         }
         return run(folder.orElse(target.resolve("project")), options);
     }
@@ -86,7 +83,7 @@ public final class LabImport {
         Path staging = work.path().resolve(lab);
         try (work) {
             progress.accept("compiling");
-            EarlierLab earlier = new EarlierLab(course, lab, release);
+            EarlierLab earlier = new EarlierLab(course, lab);
             CompiledExercise exercise =
                     new CompiledExercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
             LabDraft draft = new LabDraft(lab, exercise, options, earlier);
@@ -205,9 +202,7 @@ public final class LabImport {
     }
 
     private ProjectSources sourcesIn(Path folder) {
-        return new ProjectFolder(folder)
-                .sources()
-                .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
+        return ProjectSources.of(course, lab, folder);
     }
 
     /** Lists the checks of a draft. Unlike in a finished lab, a task may have no check. */

@@ -45,15 +45,9 @@ final class LabYaml {
             // Not the locale of this machine: an import gives the same lab everywhere.
             imported.put("locale", "en-US");
         }
-        if (!imported.keys().contains(CheckLimits.STRICT_KEY)) {
-            imported.put(CheckLimits.STRICT_KEY, earlier.isStrict());
-        }
+        imported.putIfAbsent(CheckLimits.STRICT_KEY, false);
         if (javaRoles.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
             exercise.put("class", javaRoles.mainClass().name());
-        }
-        if (earlier.hasOldLayout()) {
-            List.of("implements", "constructor").forEach(exercise::remove);
-            List.of("classes", "given", "runsIn", "standIn", "packages").forEach(imported::remove);
         }
         roles = new TreeMap<>(nonJavaRoles.roles());
         for (FileRole role : FileRole.values()) {

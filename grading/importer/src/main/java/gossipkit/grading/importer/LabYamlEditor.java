@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
 /** Edits one mapping of a {@code lab.yaml}. Other values, their order and the teacher's comments are preserved. */
-record LabYamlEditor(MappingNode node) {
+public record LabYamlEditor(MappingNode node) {
     private static final DumpSettings STYLE = DumpSettings.builder()
             .setDumpComments(true)
             .setDefaultFlowStyle(FlowStyle.BLOCK)
@@ -28,14 +28,14 @@ record LabYamlEditor(MappingNode node) {
             .build();
 
     /** The text must be a mapping in YAML. */
-    static LabYamlEditor of(String text) {
+    public static LabYamlEditor of(String text) {
         LoadSettings settings = LoadSettings.builder().setParseComments(true).build();
         return new LabYamlEditor(
                 (MappingNode) new Compose(settings).composeString(text).orElseThrow());
     }
 
     /** Returns the mapping under the key, after adding an empty mapping if there is none. */
-    LabYamlEditor in(String key) {
+    public LabYamlEditor in(String key) {
         if (find(key).filter(MappingNode.class::isInstance).isEmpty()) {
             put(key, Map.of());
         }
@@ -49,7 +49,7 @@ record LabYamlEditor(MappingNode node) {
     }
 
     /** The value of that key, or the values of its list. None if there is no such key. */
-    List<String> texts(String key) {
+    public List<String> texts(String key) {
         return find(key).stream()
                 .flatMap(value -> value instanceof SequenceNode list ? list.getValue().stream() : Stream.of(value))
                 .filter(ScalarNode.class::isInstance)
@@ -66,7 +66,7 @@ record LabYamlEditor(MappingNode node) {
     }
 
     /** Sets the value. An equal value is left alone, which keeps its layout and comments. */
-    void put(String key, Object value) {
+    public void put(String key, Object value) {
         int index = keys().indexOf(key);
         if (index < 0) {
             node.getValue().add(new NodeTuple(nodeOf(key), nodeOf(value)));
@@ -75,7 +75,7 @@ record LabYamlEditor(MappingNode node) {
         }
     }
 
-    void putIfAbsent(String key, Object value) {
+    public void putIfAbsent(String key, Object value) {
         if (!keys().contains(key)) {
             put(key, value);
         }
@@ -85,7 +85,7 @@ record LabYamlEditor(MappingNode node) {
         keys().stream().filter(key -> !wanted.contains(key)).forEach(this::remove);
     }
 
-    void remove(String key) {
+    public void remove(String key) {
         node.getValue()
                 .removeIf(pair -> ((ScalarNode) pair.getKeyNode()).getValue().equals(key));
     }
@@ -94,7 +94,7 @@ record LabYamlEditor(MappingNode node) {
         return new StandardRepresenter(STYLE).represent(value);
     }
 
-    String text() {
+    public String text() {
         return new Present(STYLE)
                 .emitToString(new Serialize(STYLE).serializeOne(node).iterator());
     }

@@ -21,6 +21,7 @@ import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.importer.migration.CourseMigration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +98,8 @@ class LimitCostTest {
     @CsvSource({
         "ada, 2, strictLimits: false, 1, ruler.timed ruler.asserted old.timed",
         "ada, 1, strictLimits: true, 1, ruler.timed ruler.asserted old.timed ruler.plain",
-        "ada, 2, '', 1500000, ruler.timed ruler.asserted old.timed",
-        "ada, 2, '', 1, ruler.timed ruler.asserted old.timed ruler.plain",
+        "ada, 2, strictLimits: false, 1500000, ruler.timed ruler.asserted old.timed",
+        "ada, 2, strictLimits: true, 1, ruler.timed ruler.asserted old.timed ruler.plain",
         "mutant:slow, 1, '', 1, ruler.timed ruler.asserted old.timed ruler.plain ruler.guarded"
     })
     void slowCodeFailsOnlyWhereSpeedIsGraded(String name, int factor, String key, int stepsOfReference, String stopped)
@@ -123,11 +124,13 @@ class LimitCostTest {
         importer.from(folder.resolve("project"), none);
         String card = TextFile.read(course.card("ruler"));
         assertThat(card).contains("strictLimits: false");
+        OutputFolder.writeFile(course.settings(), "");
         OutputFolder.writeFile(
                 course.card("ruler"),
                 card.replace("strictLimits: false", "").replace("limitFactor: 1", "limitFactor: 2"));
 
         lab(1, "", stepsAfter);
+        new CourseMigration(course, notice -> {}).run();
         importer.update(Optional.of(folder.resolve("project")), none);
 
         assertThat(TextFile.read(course.card("ruler"))).contains("strictLimits: " + strict);

@@ -107,12 +107,7 @@ class OwnTestsGateTest {
         Map<String, byte[]> tests =
                 new OwnTestsCompiler().compile(sources("Own.java", source)).classes();
         LinkedClasses subject = new LinkedClasses(
-                SubmissionLinker.withFreeNames(lab, reference, tests::containsKey),
-                List.of(),
-                List.of(),
-                true,
-                1,
-                "en");
+                SubmissionLinker.withFreeNames(lab, reference, tests::containsKey), List.of(), List.of(), 1, "en");
         return new TestLoader(tests, subject, Optional.empty())
                 .loadClass("Own")
                 .getMethod("run")

@@ -1,7 +1,6 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.grade.Grader;
@@ -81,7 +80,7 @@ final class SampleExercise {
     /** Writes the lab that the import proposes, and returns its folder. This runs no test. */
     Path draft(String line) throws IOException {
         ImportOptions options = options(line);
-        EarlierLab earlier = new EarlierLab(course(), "own", JavaRelease.DEFAULT);
+        EarlierLab earlier = new EarlierLab(course(), "own");
         CompiledExercise exercise = new CompiledExercise(
                 new ExerciseFolder(folder.resolve("in"), options, earlier), options, earlier, JavaRelease.DEFAULT);
         Path lab = Files.createTempDirectory(folder, "draft");
@@ -94,7 +93,7 @@ final class SampleExercise {
         with("course/course.yaml", "");
         Schemas.assertValid(course().card("own"));
         checks = CheckCatalogue.of(ProjectBuild.lab(
-                (ProjectSources) LegacyImportReader.orCurrent(course(), "own").orElseThrow(), JavaRelease.DEFAULT));
+                ProjectSources.of(course(), "own", course().labs().resolve("own")), JavaRelease.DEFAULT));
     }
 
     Lab lab() {

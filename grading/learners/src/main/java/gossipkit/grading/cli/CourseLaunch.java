@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
-import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
@@ -91,6 +90,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         }
         List<Path> classPath = new ArrayList<>(classPathWithoutCourse());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
+        MoreCommands.migrateCourses(course, notice -> ErrorLine.notice(notice, StandardOutput.errors()));
         CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
         Path cache = UserCache.folder().resolve("courses");
         // An import adds the lab that the course already names, or repairs one.
@@ -100,11 +100,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 isImport
                         ? CourseBuild.placeOnly(course, cache)
                         : CourseBuild.jars(
-                                course,
-                                kit,
-                                cache,
-                                lab -> javaOf(course).of(lab),
-                                lab -> LegacyImportReader.orCurrent(course, lab)));
+                                course, kit, cache, lab -> javaOf(course).of(lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         if (!isImport) {

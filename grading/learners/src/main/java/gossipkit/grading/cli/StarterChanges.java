@@ -14,38 +14,37 @@ import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells which labs the learner has begun, by comparing the sources with the starters. It compiles nothing. */
 public record StarterChanges(KitFolder kit) {
 
-    /** Where a handout keeps the {@link #checksums} of its starters. */
+    /** Where a handout keeps the checksums of its starters. */
     public static final String FILE = "grading/starters.properties";
 
     private static final String FIRST_STUB = compact(List.of("Exception(\"" + StarterTodo.markOf("1") + ":"));
 
-    /**
-     * The content of {@link #FILE} for the sources as they are now.
-     *
-     * @param projects the sources of the starter of each lab that is handed out as a project
-     */
-    public String checksums(Collection<Lab> labs, Map<Lab, List<String>> projects) throws IOException {
+    /** Writes {@link #FILE} into a handout that nobody has worked in, for the starters as they are there. */
+    public void writeChecksums(Collection<Lab> labs) throws IOException {
         StringBuilder text = new StringBuilder("# Checksums of the starters. They tell which labs you have begun.\n");
-        for (Lab lab : labs) {
-            List<String> sources = projects.containsKey(lab) ? projects.get(lab) : sources(lab);
-            text.append(lab.id()).append('=').append(checksum(sources)).append('\n');
+        // An update finds the labs in this order: those in the kit's modules, and then the projects.
+        for (Lab lab : labs.stream()
+                .sorted(Comparator.comparing(one -> kit.project(one).isPresent()))
+                .toList()) {
+            Path starter = kit.root()
+                    .resolve(kit.project(lab).map(ProjectPlace::sources).orElse(KitFolder.placeOf(lab)));
+            String checksum = lab.isTestsOnly() ? checksumOfTests(lab) : checksum(sources(lab, starter));
+            text.append(lab.id()).append('=').append(checksum).append('\n');
         }
-        return text.toString();
+        Files.writeString(kit.root().resolve(FILE), text);
     }
 
     /** In a handout, compares checksums. Elsewhere, a lab is begun when nothing throws the TODO of task 1 any more. */
@@ -57,7 +56,7 @@ public record StarterChanges(KitFolder kit) {
             return true;
         }
         try {
-            List<String> sources = sources(lab);
+            List<String> sources = sources(lab, kit.exercise(lab));
             return handedOut(lab)
                     .map(starter -> !starter.equals(checksum(sources)))
                     .orElseGet(() -> !compact(sources).contains(FIRST_STUB));
@@ -81,14 +80,14 @@ public record StarterChanges(KitFolder kit) {
     }
 
     /** Whether that file of a tests-only lab may be a test, a helper or their data. The code under test is none. */
-    public static boolean mayBeOfTests(Lab lab, String path) {
+    private static boolean mayBeOfTests(Lab lab, String path) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         return path.matches("(?!(.*/)?\\.).*\\.(java|csv)")
                 && !SubjectPackage.classesOf(lab).contains(name.replace(".java", ""));
     }
 
     /** Covers the whole project, since a batch also finds tests outside their folder, as after an upload in a browser. */
-    public String checksumOfTests(Lab lab) throws IOException {
+    private String checksumOfTests(Lab lab) throws IOException {
         String folder = kit.project(lab).orElseThrow().folder();
         List<String> foreign = new ArrayList<>(List.of("grading/", "exercise/src/", folder + "target/"));
         ProjectPlace.in(kit.root()).values().stream()
@@ -118,16 +117,13 @@ public record StarterChanges(KitFolder kit) {
                 .orElse("");
     }
 
-    /** The checksum of the lab's starter. An earlier release's checksum is converted, if the starter is unchanged. */
-    public Optional<String> handedOut(Lab lab) throws IOException {
+    /** The checksum of the lab's starter. */
+    private Optional<String> handedOut(Lab lab) throws IOException {
         Path file = kit.root().resolve(FILE);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties checksums = Resource.properties(TextFile.contentOf(file));
-        List<String> sources = !lab.isTestsOnly() && Files.isDirectory(kit.exercise(lab)) ? sources(lab) : List.of();
-        return Optional.ofNullable(checksums.getProperty(lab.id()))
-                .map(kept -> kept.equals(checksumWithComments(lab, sources)) ? checksum(sources) : kept);
+        return Optional.ofNullable(Resource.properties(TextFile.contentOf(file)).getProperty(lab.id()));
     }
 
     /** Joins the sources without white space, which git and editors change on their own. */
@@ -135,11 +131,11 @@ public record StarterChanges(KitFolder kit) {
         return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
     }
 
-    private List<String> sources(Lab lab) throws IOException {
+    private List<String> sources(Lab lab, Path folder) throws IOException {
         Optional<ProjectPlace> project = kit.project(lab);
         List<Path> files = project.isEmpty()
-                ? PathOrder.list(kit.exercise(lab), StarterChanges::isSource)
-                : CourseFolder.files(kit.exercise(lab)).stream()
+                ? PathOrder.list(folder, StarterChanges::isSource)
+                : CourseFolder.files(folder).stream()
                         .filter(file ->
                                 isSource(file) && !project.get().given().contains(PathOrder.nameIn(kit.root(), file)))
                         .toList();
@@ -160,13 +156,5 @@ public record StarterChanges(KitFolder kit) {
                 .map(text -> String.join("", JavaLexer.tokens(text)))
                 .toList();
         return new Sha256().add(compact(withoutComments)).hex();
-    }
-
-    /** The checksum in handouts up to release 1.4.0. Outside projects, it took each byte of UTF-8 for a character. */
-    private String checksumWithComments(Lab lab, List<String> sources) {
-        byte[] bytes = String.join("", sources).replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
-        return new Sha256()
-                .add(kit.project(lab).isPresent() ? compact(sources) : new String(bytes, StandardCharsets.ISO_8859_1))
-                .hex();
     }
 }

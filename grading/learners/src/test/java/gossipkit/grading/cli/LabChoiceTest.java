@@ -4,7 +4,6 @@ import static gossipkit.grading.cli.LearnersFolder.RUMOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Token;
 import java.io.IOException;
@@ -98,19 +97,6 @@ class LabChoiceTest {
         folder.edit(RUMOUR, "// TODO 1: deliver", "/* later */ // done on Monday");
 
         assertThat(folder.run("labs --begun").ending(0)).isEmpty();
-    }
-
-    @Test
-    void theChecksumOfAnEarlierReleaseStillKnowsItsStarter() throws IOException {
-        String starter = Files.readString(folder.source(RUMOUR), StandardCharsets.ISO_8859_1)
-                .replaceAll("\\s", "");
-        Files.writeString(
-                folder.kit().root().resolve(StarterChanges.FILE),
-                "rumour=" + new Sha256().add(starter).hex());
-        assertThat(folder.run("labs --begun").ending(0)).isEmpty();
-
-        folder.answerNothing();
-        assertThat(folder.run("labs --begun").ending(0)).isEqualTo("rumour\n");
     }
 
     @ParameterizedTest

@@ -15,7 +15,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Help;
 
@@ -34,7 +33,7 @@ final class LearnersFolder {
             Files.copy(Checkout.KIT.exercise(lab).resolve(lab.exercise().file()), source(lab));
         }
         Files.createDirectories(root.resolve("grading"));
-        Files.writeString(root.resolve(StarterChanges.FILE), new StarterChanges(kit).checksums(Labs.all(), Map.of()));
+        new StarterChanges(kit).writeChecksums(Labs.all());
     }
 
     KitFolder kit() {

@@ -36,9 +36,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the mutants by which learners' tests are graded. In an imported lab ({@link Lab#isProject}), no visible test
+ * Chooses the mutants by which learners' tests are graded. In an imported lab, no visible test
  * may kill the mutant, since learners could copy that test. A hidden test must kill it, or it might be correct code.
- * A "converted" lab, which an earlier release imported without this rule, keeps its mutants and so its scores.
  */
 public record GradedMutants(KitFolder kit, Lab lab) {
 
@@ -50,8 +49,8 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     /** The mutants that count, in catalogue order. Runs the checks on mutants that have no cached result. */
     public Stream<KnownMutant> stream() {
         Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
-        if (!lab.isProject()) {
-            return all.filter(mutant -> lab.isImported() || !isOfCourse(mutant) || !isCaughtOnlyByLimits(mutant));
+        if (!lab.isImported()) {
+            return all.filter(mutant -> !isOfCourse(mutant) || !isCaughtOnlyByLimits(mutant));
         }
         CheckCatalogue catalogue = catalogue();
         List<CheckInfo> visible =
@@ -183,9 +182,9 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return Ungradable.orFault(() -> new KnownMutants(kit).sources(mutant)).files();
     }
 
-    /** Refuses a lab without mutants. An imported project is allowed, so learners can run their tests for no points. */
+    /** Refuses a lab without mutants. An imported lab is allowed, so learners can run their tests for no points. */
     public static void requireEnough(Lab lab, List<KnownMutant> known) {
-        if (known.isEmpty() && !lab.isProject()) {
+        if (known.isEmpty() && !lab.isImported()) {
             throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
         }
     }
@@ -194,10 +193,6 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     public Optional<String> warning() {
         if (!lab.isImported()) {
             return Optional.empty();
-        } else if (lab.project().isConverted()) {
-            return Optional.of(
-                    "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
-                            + " release imported this lab. After kit lab import --update, it earns none");
         }
         if (stream().findAny().isEmpty()) {
             return Optional.of(NONE_LEFT);

@@ -62,7 +62,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
 
     /** The text that exclusions may quote. In an imported lab, that is any text file or Java file of the project. */
     private String instructions(KitFolder kit) {
-        Stream<Path> pages = lab().isProject()
+        Stream<Path> pages = lab().isImported()
                 ? CourseFolder.files(root.resolve("project")).stream()
                         .filter(file -> file.toString().matches("(?is).*\\.(md|txt|html?|adoc|rst|tex|java)"))
                 : Stream.of("README.md", "BONUS.md").map(kit.instructions(lab())::resolve);
@@ -96,7 +96,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         if (!isReference) {
             return root.resolve(folder()).resolve(name);
         }
-        return lab().isProject()
+        return lab().isImported()
                 ? new ProjectFolder(root).sources().origin(name)
                 : kit.solution(lab()).resolve(name);
     }
@@ -107,7 +107,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     }
 
     private String folder() {
-        String ofReference = lab().isProject() ? "mutants" : "solution";
+        String ofReference = lab().isImported() ? "mutants" : "solution";
         return isReference ? ofReference : "mutants/variants/" + lab() + "/" + sources.name();
     }
 

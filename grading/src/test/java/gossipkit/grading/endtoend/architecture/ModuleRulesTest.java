@@ -36,9 +36,8 @@ class ModuleRulesTest {
     private static final List<String> GRADER = List.of(
             "remote", "core", "report", "cluster", "learners", "importer", "mutation", "gradebook", "instructor");
 
-    private static final String[] OF_IMPORTED_LABS = {"..importer..", "..imported..", "..compat.."};
-    private static final Pattern KIND_OF_LAB = Pattern.compile(
-            "\\.(isImported|isProject|isConverted|Lab\\.api|Part\\.imported|ProjectOutline\\.converted)\\(");
+    private static final String[] OF_IMPORTED_LABS = {"..importer..", "..imported.."};
+    private static final Pattern KIND_OF_LAB = Pattern.compile("\\.(isImported|Lab\\.api|Part\\.imported)\\(");
 
     /** In a Maven repository, the folders above a jar are its artifact and its version. */
     private static final Pattern ARTIFACT = Pattern.compile("/([^/]+)/[^/]+/\\1-[^/]+\\.jar!");
@@ -297,7 +296,6 @@ class ModuleRulesTest {
                         "GradedMutants",
                         "HandoutForm",
                         "HostJar",
-                        "JtesuggestedGenerated",
                         "KitFolder",
                         "KnownMutant",
                         "Lab",
@@ -306,7 +304,6 @@ class ModuleRulesTest {
                         "MatrixText",
                         "OwnTestsReport",
                         "PitTarget",
-                        "Project",
                         "SuggestOptions",
                         "Survivor");
     }

@@ -11,6 +11,7 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.HandoutUpdate;
@@ -106,6 +107,8 @@ class HandoutUpdateTest {
         assertThat(git(course, "diff", "--name-only", before).lines()).doesNotContainAnyElementsOf(EDITED);
         git(course, "fetch", fresh.toString());
         assertThat(git(course, "diff", "--name-only", "HEAD", "FETCH_HEAD").lines())
+                .contains(StarterChanges.FILE) // The checksums are those of the starters that were kept.
+                .filteredOn(path -> !path.equals(StarterChanges.FILE))
                 .containsExactlyInAnyOrderElementsOf(update.kept())
                 .allMatch(path -> path.startsWith("exercise/") || path.equals(".gitignore"));
     }
@@ -137,7 +140,7 @@ class HandoutUpdateTest {
     }
 
     @Test
-    void aRunConfigurationAndTheChecksumOfAStarterStayAsHandedOut() throws Exception {
+    void aRunConfigurationStaysAndTheStarterAsHandedOutGetsTodaysChecksum() throws Exception {
         OutputFolder.writeFile(course.resolve(StarterChanges.FILE), "swim=0abc\n");
         OutputFolder.writeFile(course.resolve(".vscode/launch.json"), "as handed out");
         git(course, "add", "--force", ".vscode", StarterChanges.FILE);
@@ -145,7 +148,10 @@ class HandoutUpdateTest {
 
         assertThat(update().kept()).contains(".vscode/launch.json");
         assertThat(course.resolve(".vscode/launch.json")).hasContent("as handed out");
-        assertThat(course.resolve(StarterChanges.FILE)).content().contains("swim=0abc\n");
+        StarterChanges starters = new StarterChanges(new KitFolder(course));
+        assertThat(starters.isBegun(Labs.of("swim"))).isFalse();
+        Files.writeString(course.resolve(STARTER), "my own work");
+        assertThat(starters.isBegun(Labs.of("swim"))).isTrue();
     }
 
     @Test

@@ -40,10 +40,6 @@ class OldCourseTest {
 
     private WorkingFolder instructor;
 
-    static Stream<Release> since140() {
-        return Release.since("1.4.0");
-    }
-
     static Stream<Release> since160() {
         return Release.since("1.6.0");
     }
@@ -214,6 +210,7 @@ class OldCourseTest {
         instructor.git("clone --branch main handout.bundle handout");
         instructor.git("clone --branch learner handout.bundle ada");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
+        WorkingFolder handout = new WorkingFolder(folder.resolve("handout"));
         List<String> work = learner.git("diff --name-only origin/main").lines().toList();
 
         instructor.kit(0, "handout handout --update --course course");
@@ -224,8 +221,27 @@ class OldCourseTest {
                 .contains("grading/jars/kit.jar")
                 .doesNotContainAnyElementsOf(work);
         assertThat(learner.git("ls-files")).as("the hidden check").doesNotContain("VoucherTest");
+        assertThat(handout.run(1, List.of("git", "grep", "-lF", "-e", "sum - voucher", "-e", "aVoucherPays")))
+                .as("files with the reference or the hidden check")
+                .isEmpty();
+        assertThat(handout.run(0, List.of("grading/kit", "labs", "--begun"))).isEmpty();
+        assertThat(learner.run(0, List.of("grading/kit", "labs", "--begun"))).isEqualTo("till\n");
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till")))
                 .contains("passed: 75.0 of 100", "What do three packets of tea cost together?");
+    }
+
+    @Test
+    @Tag("weekly")
+    void thePreviewOfARegradeListsASubmissionThatTheMigratedTestsNoLongerFit() throws Exception {
+        unpack(new Release("1.3.0"), "imported.zip");
+        Path basket = folder.resolve("submissions/correct/Basket.java");
+        // Release 1.3.0 gave this all points too, since it compiled the tests against the reference.
+        Files.writeString(basket, Files.readString(basket).replace("(int voucher)", "(int voucher) throws Exception"));
+
+        instructor.kit(0, "batch submissions --out results --no-mutants --jobs 1" + TILL);
+
+        assertThat(instructor.kit(1, "compare " + recorded.resolve("results") + " results"))
+                .contains("correct: 100.0 passed -> 50.0 passed", "basket.subtracts-the-voucher", "changed grades: 1");
     }
 
     @Test
@@ -263,9 +279,8 @@ class OldCourseTest {
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
     }
 
-    /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
     @ParameterizedTest
-    @MethodSource("since140")
+    @MethodSource(Release.EACH_WITH_COURSE)
     @Tag("weekly")
     void anUpdateOfTheLabKeepsItsScoresAndHints(Release release) throws Exception {
         unpack(release, "imported.zip");

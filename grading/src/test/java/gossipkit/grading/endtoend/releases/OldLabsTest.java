@@ -2,20 +2,33 @@ package gossipkit.grading.endtoend.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
+import gossipkit.grading.importer.migration.CourseMigration;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cards, new labs and imported labs of each release work. They change the class path, so each needs a process. */
 @Tag("exhaustive")
 class OldLabsTest {
+
+    private static final String CHECK = "course check --course course";
 
     @TempDir
     private Path folder;
@@ -61,6 +74,67 @@ class OldLabsTest {
 
         assertThat(Files.readAllLines(grades))
                 .zipSatisfy(before, (now, then) -> assertThat(now).startsWith(then));
+    }
+
+    @Test
+    @Tag("weekly")
+    void anImportedLabWithAnInterfaceVerifiesAndCanBeUpdated() throws Exception {
+        new Release("1.2.0").unpack("imported.zip", "course/", folder);
+
+        assertThat(kit(0, "verify --seeds 1 --lab shelf --course course")).contains("that it declares: 15 of 15");
+        assertThat(kit(0, "lab import shelf --update --course course")).doesNotContain("New check", "Removed check");
+    }
+
+    @Test
+    void ofTwoCommandsAtOnceOneMigratesTheCourse(@TempDir Path alone) throws Exception {
+        new Release("1.3.0").unpack("imported.zip", "course/", folder);
+        new Release("1.3.0").unpack("imported.zip", "course/", alone);
+        new CourseMigration(new CourseFolder(alone.resolve("course")), notice -> {}).run();
+        FutureTask<String> other = new FutureTask<>(() -> kit(0, CHECK));
+
+        new Thread(other).start();
+        List<String> outputs = List.of(kit(0, CHECK), other.get());
+
+        assertThat(outputs).allMatch(output -> output.contains("your own lab: Till"));
+        assertThat(outputs)
+                .filteredOn(output -> output.contains("now has today's form"))
+                .hasSize(1);
+        assertThat(filesOfCourse(folder)).usingRecursiveComparison().isEqualTo(filesOfCourse(alone));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.3.0", "1.5.0"})
+    @EnabledOnOs(OS.LINUX)
+    void aReadOnlyCourseSaysHowToMigrateItAndOpensAfterwards(String release) throws Exception {
+        new Release(release).unpack("imported.zip", "course/", folder);
+        SortedMap<String, byte[]> before = filesOfCourse(folder);
+
+        assertThat(checkReadOnlyCourse(2)).contains("Permission denied", "as a user who may write there");
+        assertThat(filesOfCourse(folder)).usingRecursiveComparison().isEqualTo(before);
+
+        kit(0, CHECK);
+        assertThat(checkReadOnlyCourse(0)).contains("your own lab: Till");
+    }
+
+    private String checkReadOnlyCourse(int status) throws Exception {
+        List<String> command = new ArrayList<>();
+        if ("root".equals(System.getProperty("user.name"))) {
+            // Without this capability, permissions apply to root too.
+            Programs.require("setpriv");
+            command.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
+        }
+        command.addAll(KitProcess.command(List.of(), List.of(CHECK.split(" "))));
+        WorkingFolder instructor = new WorkingFolder(folder);
+        instructor.run(0, List.of("chmod", "-R", "a-w", "course"));
+        try {
+            return instructor.run(status, command);
+        } finally {
+            instructor.run(0, List.of("chmod", "-R", "u+w", "course"));
+        }
+    }
+
+    private static SortedMap<String, byte[]> filesOfCourse(Path parent) throws IOException {
+        return CodeSources.contents(parent.resolve("course"), path -> true);
     }
 
     private void assertVerify(Release release, String labs) throws Exception {

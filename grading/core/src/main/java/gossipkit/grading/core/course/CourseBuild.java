@@ -23,7 +23,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -57,18 +56,15 @@ public final class CourseBuild {
      * The jars to add to the class path.
      *
      * @param cache where to keep them. If it cannot be written, they last as long as this process
-     * @param imports reads a lab of the course; empty if the lab is not imported
      * @throws UsageError if a file of the course is out of place or does not compile
      */
     public static List<Path> jars(
-            CourseFolder course,
-            Kit kit,
-            Path cache,
-            Function<String, JavaRelease> releaseOfLab,
-            Function<String, Optional<BundledLab>> imports) {
+            CourseFolder course, Kit kit, Path cache, Function<String, JavaRelease> releaseOfLab) {
         new CourseLayout(course, kit.labs()).check();
         SortedMap<String, BundledLab> bundled = new TreeMap<>();
-        course.ownLabs().forEach(lab -> imports.apply(lab).ifPresent(found -> bundled.put(lab, found)));
+        course.ownLabs().stream()
+                .filter(course::isImported)
+                .forEach(lab -> bundled.put(lab, BundledLab.read(course, lab)));
         try {
             return new CourseBuild(course, UserCache.writable(cache)).jars(kit, releaseOfLab, bundled);
         } catch (IOException e) {
@@ -176,10 +172,8 @@ public final class CourseBuild {
         }
         index.setProperty(ActiveCourse.hashKey(id, true), hash);
         index.setProperty(ActiveCourse.hashKey(id, false), lab.hash(false));
-        if (course.isProject(id)) {
-            index.setProperty(
-                    ActiveCourse.REFERENCE + id, cachedFolderOf(lab.reference()).toString());
-        }
+        index.setProperty(
+                ActiveCourse.REFERENCE + id, cachedFolderOf(lab.reference()).toString());
         return jar;
     }
 

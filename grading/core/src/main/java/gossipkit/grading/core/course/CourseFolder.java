@@ -69,11 +69,11 @@ public record CourseFolder(Path root) {
 
     /** Whether the lab's sources lie in Java packages that have its name. An imported project keeps its own. */
     boolean namesPackages(String lab) {
-        return !isProject(lab);
+        return !isImported(lab);
     }
 
     /** Whether the lab's folder has a {@code lab.yaml} and an imported project, instead of four Maven modules. */
-    public boolean isProject(String lab) {
+    public boolean isImported(String lab) {
         return Stream.of("lab.yaml", "project")
                 .map(labs().resolve(lab)::resolve)
                 .anyMatch(Files::exists);
@@ -82,7 +82,7 @@ public record CourseFolder(Path root) {
     /** The folder with the mutant diffs of one of the course's own labs. */
     public Path diffsOf(String lab) {
         return labs().resolve(
-                        lab + "/mutants" + (isProject(lab) ? "" : "/src/main/resources/gossipkit/mutants/" + lab));
+                        lab + "/mutants" + (isImported(lab) ? "" : "/src/main/resources/gossipkit/mutants/" + lab));
     }
 
     /** The file of a top-level test class of an imported lab, or else the lab's {@code lab.yaml}. */
@@ -97,7 +97,7 @@ public record CourseFolder(Path root) {
 
     /** The lab's {@code lab.yaml}. */
     public Path card(String lab) {
-        return isProject(lab)
+        return isImported(lab)
                 ? labs().resolve(lab + "/lab.yaml")
                 : labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }
@@ -171,7 +171,7 @@ public record CourseFolder(Path root) {
 
     /** The entries that are allowed in the folder of one of the course's own labs. */
     List<String> namesIn(String lab) {
-        return isProject(lab)
+        return isImported(lab)
                 ? List.of("lab.yaml", "project", "starter", "lib", "offered", "mutants")
                 : List.of("exercise", "tests", "solution", "mutants");
     }

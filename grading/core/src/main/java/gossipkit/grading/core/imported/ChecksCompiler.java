@@ -101,7 +101,8 @@ final class ChecksCompiler {
     }
 
     /** Cuts out the code with errors and compiles again, until the rest compiles. */
-    SortedMap<String, byte[]> compileWithCuts(CompileErrorPruner pruner, ReservedNames names) throws Ungradable {
+    private SortedMap<String, byte[]> compileWithCuts(CompileErrorPruner pruner, ReservedNames names)
+            throws Ungradable {
         while (true) {
             CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
             try {

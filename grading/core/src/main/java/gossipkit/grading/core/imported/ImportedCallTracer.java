@@ -100,12 +100,8 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
 
     private CheckAnswer repeat(CheckResult result) {
         long seed = result.token().orElseThrow().seed();
-        return Rerun.of(subject.lab())
-                .answer(
-                        result.check().lab(),
-                        (LinkedSubject) subject.instances(),
-                        linked -> ImportedRun.classRun(result.check(), linked, seed, killSwitch)
-                                .traced(SuiteSettings.explaining().shrinkTriesMax()));
+        return ImportedRun.classRun(result.check(), (LinkedSubject) subject.instances(), seed, killSwitch)
+                .traced(SuiteSettings.explaining().shrinkTriesMax());
     }
 
     /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */

@@ -44,9 +44,7 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     @Override
     public boolean accepts(String packageName) {
-        return lab.project().isConverted()
-                ? LabKind.super.accepts(packageName)
-                : packageName.equals(lab.project().outline().mainPackage());
+        return packageName.equals(lab.project().outline().mainPackage());
     }
 
     @Override
@@ -71,7 +69,7 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
 
     @Override
     public boolean allowsUngradableStarter() {
-        return lab().isProject();
+        return true;
     }
 
     @Override

@@ -96,11 +96,7 @@ public final class ImportedRun implements RunKind {
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
-            answer = Rerun.of(check.lab())
-                    .answer(
-                            check.lab(),
-                            subject,
-                            linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
+            answer = run.answer(shrinkTries);
         } catch (HostGone | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A submission for an imported lab, ready for its tests to call, with the cached results of their runs. */
@@ -34,7 +33,6 @@ public final class LinkedSubject implements Instances {
     private HangCounter hangs = new HangCounter();
     private boolean isMutant;
     private boolean includesDropped;
-    private LinkedSubject relinked;
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
 
@@ -60,16 +58,6 @@ public final class LinkedSubject implements Instances {
         this.compiled = compiled;
         this.sandbox = sandbox;
         this.isMutant = compiled.name().startsWith(KnownMutant.PREFIX);
-    }
-
-    /** A changed copy in the same sandbox, or this subject if {@code change} gives none. Later calls reuse it. */
-    public LinkedSubject relinked(Function<CompiledSubject, Optional<CompiledSubject>> change) {
-        if (relinked == null) {
-            relinked = change.apply(compiled)
-                    .map(other -> new LinkedSubject(other, sandbox))
-                    .orElse(this);
-        }
-        return relinked;
     }
 
     public LinkedClasses classes() {
@@ -114,9 +102,6 @@ public final class LinkedSubject implements Instances {
         if (!isMutant) {
             hangs = new HangCounter();
             sandbox.ifPresent(Sandbox::beginTask);
-            if (relinked != null) {
-                relinked.hangs = new HangCounter();
-            }
         }
     }
 

@@ -34,7 +34,7 @@ public final class PackageRelocation {
     /** The full name of each type that the project's outline lists, by its simple name. */
     private final SortedMap<String, String> fullNames = new TreeMap<>();
 
-    private PackageRelocation(ProjectOutline project, Collection<String> oldPackages) {
+    public PackageRelocation(ProjectOutline project, Collection<String> oldPackages) {
         this.project = project;
         this.oldPackages = new TreeSet<>(oldPackages);
         project.types().forEach(type -> fullNames.putIfAbsent(ClassFiles.simpleName(type), type));
@@ -45,18 +45,15 @@ public final class PackageRelocation {
     static PackageRelocation of(Lab lab) {
 
         ProjectOutline project = lab.project().outline();
-        List<String> oldPackages =
-                new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), SubjectPackage.ofReference(lab)));
-        if (!project.converted()) {
-            oldPackages.add(lab.vocabulary());
-        }
+        List<String> oldPackages = new ArrayList<>(
+                List.of(SubjectPackage.ofLearners(lab), SubjectPackage.ofReference(lab), lab.vocabulary()));
         oldPackages.remove(project.mainPackage());
         oldPackages.addAll(project.otherPackages());
         return new PackageRelocation(project, oldPackages);
     }
 
     /** The relocation for checks that are written in the kit's packages. */
-    public static PackageRelocation ofChecks(String lab, ProjectOutline project) {
+    static PackageRelocation ofChecks(String lab, ProjectOutline project) {
         String tests = "gossipkit.tests." + LabName.inJava(lab);
         return new PackageRelocation(project, List.of(tests, tests + ".hidden", "gossipkit." + LabName.inJava(lab)));
     }

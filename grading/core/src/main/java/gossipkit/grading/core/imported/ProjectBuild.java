@@ -82,8 +82,7 @@ public final class ProjectBuild {
                 .get("imported")
                 .find(CheckLimits.STRICT_KEY)
                 .map(CardNode::yesOrNo)
-                .orElseGet(() ->
-                        lab.choose(Strictness.class, (any, reference) -> false).isStrict(lab, sources.reference()));
+                .orElse(false);
     }
 
     private void addTests(ReferenceCompiler.Tests tests, boolean hidden) {

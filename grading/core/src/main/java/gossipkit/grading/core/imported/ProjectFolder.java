@@ -251,8 +251,6 @@ public final class ProjectFolder {
                         .toList(),
                 types(FileRole.GIVEN),
                 imported.texts("packages"),
-                false, // not converted from an older release
-                true, // assertions are on
                 imported.find("includeDisabled").map(CardNode::yesOrNo).orElse(false),
                 imported.find("isolateTests").map(CardNode::yesOrNo).orElse(false));
     }

@@ -42,12 +42,26 @@ public final class ProjectSources implements BundledLab {
     private final Set<String> markedNames = new TreeSet<>();
     private final ProjectOutline outline;
 
-    public ProjectSources(Path cardFile, ProjectOutline outline) {
+    public static final class Provider implements Reader {
+        @Override
+        public BundledLab read(CourseFolder course, String lab) {
+            return of(course, lab, course.labs().resolve(lab));
+        }
+    }
+
+    ProjectSources(Path cardFile, ProjectOutline outline) {
         this.cardFile = cardFile;
         this.card = text(cardFile);
         this.outline = outline;
         String json = Json.MAPPER.valueToTree(outline).toString();
         entries.put(Folder.INDEX.path(false) + Project.OUTLINE, json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Reads the lab in {@code folder}, which may be a draft outside the course, with the course's hidden checks. */
+    public static ProjectSources of(CourseFolder course, String lab, Path folder) {
+        return new ProjectFolder(folder)
+                .sources()
+                .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
     }
 
     /** Reads a source file in any usual encoding, and converts its line ends to LF. */
@@ -56,14 +70,14 @@ public final class ProjectSources implements BundledLab {
     }
 
     /** Adds a file of the reference, under the name that mutants use. */
-    public void addReference(String name, Path file) {
+    void addReference(String name, Path file) {
         reference.put(name, text(file));
         fileBySourceName.put(name, file);
         registerTypes(file, reference.get(name));
     }
 
     /** Adds a given file or a test. {@code file} is the origin of the text, which error messages name. */
-    public void addSource(Folder folder, boolean hidden, Path file, String text) {
+    void addSource(Folder folder, boolean hidden, Path file, String text) {
         SourceOutline source = SourceOutline.of(text);
         String name = source.qualified("").replace('.', '/')
                 + source.publicType()
@@ -87,7 +101,7 @@ public final class ProjectSources implements BundledLab {
         }
     }
 
-    public void addFile(Folder folder, boolean hidden, String name, Path file) {
+    void addFile(Folder folder, boolean hidden, String name, Path file) {
         try {
             entries.put(
                     folder.path(hidden) + name,

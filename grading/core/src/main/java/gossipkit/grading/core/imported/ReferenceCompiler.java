@@ -3,10 +3,8 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compiler.CompileErrorPruner;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
-import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Function;
 import javax.tools.ToolProvider;
 
@@ -86,23 +83,6 @@ public final class ReferenceCompiler {
     public static SortedMap<String, byte[]> furtherTests(CompiledSubject reference, SortedMap<String, String> tests) {
         return Ungradable.orFault(
                 () -> new ChecksCompiler(NAME, reference.lab(), reference.classes()).compileFurther(tests));
-    }
-
-    /** The subject, with its tests and given classes compiled against {@code declarations} instead of its own code. */
-    public static CompiledSubject against(SortedMap<String, byte[]> declarations, CompiledSubject subject)
-            throws Ungradable {
-        Lab lab = subject.lab();
-        ChecksCompiler compiler = new ChecksCompiler(NAME, lab, declarations);
-        SortedMap<String, byte[]> given = compiler.compileWithCuts(
-                CompileErrorPruner.ofChecks(lab.project().given(), CompilerMessages.Located::text),
-                new ReservedNames(lab.project(), List.of()));
-        SortedMap<String, byte[]> classes = new TreeMap<>(subject.classes());
-        classes.putAll(given);
-        // The subject's own classes have passed the gate already.
-        SortedMap<String, byte[]> gated =
-                LabKind.of(lab).gated(subject.with(classes)).classes();
-        given.keySet().forEach(name -> classes.put(name, gated.get(name)));
-        return subject.with(classes).with(compiler.compile(ReservedNames.of(lab.project())));
     }
 
     private UsageError compileError(Ungradable why, CompilerMessages messages, String advice) {

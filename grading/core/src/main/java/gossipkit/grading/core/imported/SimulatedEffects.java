@@ -41,10 +41,7 @@ public record SimulatedEffects(JdkSimulation ofSubmissions, JdkSimulation ofTest
         if (mention(all, FILE_API + "|/remote/files/")) {
             return new SimulatedEffects(JdkSimulation.FILES, JdkSimulation.FILES);
         }
-        // The tests of a lab from an older release may pass the real file of a resource to any library.
-        String needsFiles = lab.project().isConverted()
-                ? "TempDir|createTemp|[tT]emporaryF(ile|older)"
-                : FILE_API + "|TemporaryFolder|CsvFileSource";
+        String needsFiles = FILE_API + "|TemporaryFolder|CsvFileSource";
         return new SimulatedEffects(
                 JdkSimulation.INPUT, mention(tests, needsFiles) ? JdkSimulation.FILES : JdkSimulation.INPUT);
     }

@@ -28,8 +28,7 @@ public final class SubmissionLinker {
         own.forEach((name, bytes) -> classes.put(name, Instrumentation.counted(simulated.in(bytes))));
         ProjectOutline outline = lab.project().outline();
         int limitFactor = lab.limitFactor();
-        return new LinkedClasses(
-                classes, outline.required(), outline.given(), outline.assertions(), limitFactor, lab.locale());
+        return new LinkedClasses(classes, outline.required(), outline.given(), limitFactor, lab.locale());
     }
 
     /** Gives another name to each top-level class whose name is taken, unless the lab asks for that class. */

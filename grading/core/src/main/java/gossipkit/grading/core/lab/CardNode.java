@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -246,6 +247,28 @@ public final class CardNode {
 
     boolean isYesOrNo() {
         return node instanceof ScalarNode scalar && scalar.getValue().matches("(?i)true|yes|on|false|no|off");
+    }
+
+    /** The text of the file, with that entry added to this mapping. Nothing else changes. */
+    public String withFirstEntry(String text, String entry) {
+        MappingNode mapping = (MappingNode) node;
+        int keyEnd = text.offsetByCodePoints(0, key.getEndMark().orElseThrow().getIndex());
+        if (mapping.getFlowStyle() == FlowStyle.FLOW) {
+            return new StringBuilder(text)
+                    .insert(text.indexOf('{', keyEnd) + 1, entry + ", ")
+                    .toString();
+        }
+        String indent = " "
+                .repeat(mapping.getValue()
+                        .get(0)
+                        .getKeyNode()
+                        .getStartMark()
+                        .orElseThrow()
+                        .getColumn());
+        String line = indent + entry + (text.contains("\r\n") ? "\r\n" : "\n");
+        return new StringBuilder(text)
+                .insert(text.indexOf('\n', keyEnd) + 1, line)
+                .toString();
     }
 
     /** An error about this value. */

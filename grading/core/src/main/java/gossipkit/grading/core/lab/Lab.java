@@ -192,11 +192,6 @@ public record Lab(
         return exercise.imported().isPresent();
     }
 
-    /** Whether it is an imported lab that keeps the teacher's files as they are. */
-    public boolean isProject() {
-        return isImported() && !project().isConverted();
-    }
-
     /** Whether learners get the reference, and only their tests of it are graded. */
     public boolean isTestsOnly() {
         return exercise.imported().filter(Part.Imported::testsOnly).isPresent();

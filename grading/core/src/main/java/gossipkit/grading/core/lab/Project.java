@@ -53,13 +53,8 @@ public final class Project {
 
     private static Project empty() {
         Project empty = new Project("", ProjectJar.of(Map.of(Folder.INDEX.path(false) + TEST_LIBRARIES, new byte[0])));
-        empty.outline = new ProjectOutline("", List.of(), List.of(), List.of(), false, false, false, false);
+        empty.outline = new ProjectOutline("", List.of(), List.of(), List.of(), false, false);
         return empty;
-    }
-
-    /** This project, or an empty one if {@link #isConverted}: such a lab is handed out in the kit's modules. */
-    public Project handedOut() {
-        return isConverted() ? EMPTY : this;
     }
 
     public synchronized ProjectOutline outline() {
@@ -71,11 +66,6 @@ public final class Project {
             }
         }
         return outline;
-    }
-
-    /** Whether the lab has the old layout of four modules, in which releases 1.2.0 and 1.3.0 imported labs. */
-    public boolean isConverted() {
-        return outline().converted();
     }
 
     /** The lines of a list that the build has put into the index; empty until it has. */
@@ -112,11 +102,6 @@ public final class Project {
         return read(Folder.DECLARATIONS, false);
     }
 
-    /** The {@link #declarations} with those that only hidden tests need. */
-    public SortedMap<String, byte[]> allDeclarations() {
-        return read(Folder.DECLARATIONS, true);
-    }
-
     /** The jars that submissions may call. */
     public List<Path> libraries() {
         return jarsIn(Folder.LIBRARIES);
@@ -147,11 +132,6 @@ public final class Project {
         SortedMap<String, byte[]> files = new TreeMap<>();
         dataFiles(hidden).forEach((path, content) -> files.put(CheckFiles.PROJECT + "/" + path, content));
         resources(hidden).forEach((path, content) -> files.put(CheckFiles.RESOURCES + "/" + path, content));
-        if (isConverted()) {
-            // The old import has moved the resources that lay beside the tests to the top.
-            String beside = CheckFiles.RESOURCES + "/" + outline().mainPackage().replace('.', '/') + "/";
-            resources(hidden).forEach((path, content) -> files.putIfAbsent(beside + path, content));
-        }
         return files;
     }
 

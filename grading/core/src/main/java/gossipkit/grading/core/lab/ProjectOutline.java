@@ -11,8 +11,6 @@ import java.util.stream.Stream;
  * @param required the types that learners write, as far as tests or given files name them
  * @param given the types that learners get
  * @param otherPackages packages from which a submission is moved into those of the project
- * @param converted whether the lab has the old layout of four modules, from release 1.2.0 or 1.3.0
- * @param assertions whether {@code assert} is on in submissions
  * @param includeDisabled whether tests run although they are marked as disabled
  * @param isolateTests whether each test gets new static fields, unlike under JUnit
  */
@@ -21,8 +19,6 @@ public record ProjectOutline(
         List<String> required,
         List<String> given,
         List<String> otherPackages,
-        boolean converted,
-        boolean assertions,
         boolean includeDisabled,
         boolean isolateTests) {
 

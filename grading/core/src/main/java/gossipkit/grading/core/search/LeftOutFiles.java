@@ -81,7 +81,7 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
 
     /** The given types and the visible tests. A changed copy of a given type gets a remark instead. */
     private Set<String> handedOutWithProject() {
-        Project project = wanted.lab().project().handedOut();
+        Project project = wanted.lab().project();
         Set<String> types = new HashSet<>(project.outline().given());
         project.tests(false)
                 .values()

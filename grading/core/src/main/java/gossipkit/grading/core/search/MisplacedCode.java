@@ -49,6 +49,7 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
                 .flatMap(place -> place.given().stream())
                 .collect(Collectors.toSet());
         return path -> !KIT_FILE.matcher(path).matches()
+                && !path.startsWith("tests/" + lab + "/") // an imported lab's given files, beside the kit's modules
                 && !given.contains(path)
                 && folders.stream().noneMatch(path::startsWith);
     }

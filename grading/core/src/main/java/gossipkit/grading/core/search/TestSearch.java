@@ -321,7 +321,7 @@ final class TestSearch {
     private static SortedMap<String, String> testsAndHelpers(
             SortedMap<String, String> texts, Lab lab, boolean hasOwnData) {
         TypeIndex<String> types = new TypeIndex<>(lab);
-        SortedMap<String, String> given = lab.project().handedOut().tests(false);
+        SortedMap<String, String> given = lab.project().tests(false);
         SortedMap<String, String> all =
                 new TreeMap<>(given.isEmpty() ? texts : LabKind.of(lab).moved(texts));
         all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));

@@ -96,7 +96,7 @@ public record KitFolder(Path root) {
 
     /** The path in a handout of one of the kit's pages for learners, or of the page that replaces it in that lab. */
     public static String page(Lab lab, String name) {
-        return lab.isProject() ? GRADING_PAGE : "exercise/docs/" + name;
+        return lab.isImported() ? GRADING_PAGE : "exercise/docs/" + name;
     }
 
     /** The folder of what is written for learners of that lab. */
@@ -257,6 +257,6 @@ public record KitFolder(Path root) {
 
     /** Where a reader starts in a lab: the folder of a teacher's project, or else the page of instructions. */
     public Path startingPoint(Lab lab) {
-        return lab.isProject() ? rootOf(lab) : instructions(lab).resolve("README.md");
+        return lab.isImported() ? rootOf(lab) : instructions(lab).resolve("README.md");
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param tests the folder of the visible tests and of the learners' own
  * @param java the project's Java release
  * @param given the files that an update of the handout replaces or removes
- * @param followsStarter whether the starter's folders are kept even without a build file; false up to release 1.5.0
+ * @param followsStarter whether the starter's folders are kept even without a build file. An update keeps this
  */
 public record ProjectPlace(
         String folder, String sources, String tests, int java, List<String> given, boolean followsStarter) {

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -46,8 +45,7 @@ class CourseBuildTest {
 
     private List<Path> jars() {
         CourseBuild.Kit kit = new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1");
-        return CourseBuild.jars(
-                new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT, lab -> Optional.empty());
+        return CourseBuild.jars(new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT);
     }
 
     private static List<String> classesIn(Path jar) throws IOException {

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
@@ -40,6 +40,9 @@ final class Contents {
 
     /** Only a handout of a course has this file. */
     static final String COURSE_MARK = JARS + "course.txt";
+
+    /** Has the version of the kit that wrote or last updated the handout. */
+    static final String VERSION_FILE = JARS + "version.txt";
 
     /** The version of the JDK in pages, launchers, the pom and the dev container. */
     private static final Pattern JDK =
@@ -83,7 +86,7 @@ final class Contents {
             files.add(KitFolder.GRADING_PAGE, HandoutProjects.gradingPage(onGradingPage));
             files.ofKit().put("grading/LICENSE", files.ofKit().remove("LICENSE"));
         }
-        files.add(StarterChanges.FILE, new StarterChanges(kit).checksums(labs, projects.starters()));
+        files.add(VERSION_FILE, KitVersion.text() + "\n");
         if (ActiveCourse.folder().isPresent()) {
             files.add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n");
         }

@@ -34,12 +34,6 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
         return new GradedLabs(names, java, lab);
     }
 
-    /** Whether the folder is a handout of release 1.8.0 or older, whose grader refuses a tests-only lab. */
-    public static boolean gradesOnlyCode(Path folder) {
-        return CourseFolder.entries(folder.resolve("grading/jars/gossipkit/gossipkit-learners")).stream()
-                .anyMatch(version -> version.getFileName().toString().matches("1\\.[0-8]\\..*"));
-    }
-
     /** The labs of the handout in a folder, from any course; empty if the folder is not a handout. */
     public static Optional<GradedLabs> ofHandout(Path folder) {
         if (!Files.exists(folder.resolve("grading/jars/kit.jar"))) {

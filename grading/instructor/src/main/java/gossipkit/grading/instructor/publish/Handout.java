@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.BusyFile;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitCommand;
@@ -69,11 +70,12 @@ public final class Handout {
         try (TemporaryFolder unfinished = beside(target)) {
             SortedMap<String, byte[]> files = filesWithoutSecrets(new HandoutProjects(kit, labs, Optional.empty()));
             write(files, unfinished.path());
+            new StarterChanges(new KitFolder(unfinished.path())).writeChecksums(labs);
             Optional<String> commit =
                     Git.isInstalled() ? Optional.of(commitFirst(unfinished.path(), files)) : Optional.empty();
             Files.deleteIfExists(target);
             BusyFile.retry(() -> Files.move(unfinished.path(), target));
-            return new Written(files.size(), commit);
+            return new Written(files.size() + 1, commit); // with the checksums
         } catch (IOException e) {
             throw new UsageError("cannot write the handout to " + folder + ": " + e.getMessage(), e);
         }

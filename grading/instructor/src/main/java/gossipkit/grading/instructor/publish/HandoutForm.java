@@ -33,10 +33,7 @@ public interface HandoutForm {
     List<String> OF_OWN_LAB = List.of("exercise/%s", "exercise/src/main", "tests/src/main/java");
 
     static HandoutForm of(Lab lab) {
-        if (!lab.isImported()) {
-            return () -> lab;
-        }
-        return lab.isProject() ? new ProjectForm(lab) : new ConvertedForm(lab);
+        return lab.isImported() ? new ProjectForm(lab) : () -> lab;
     }
 
     Lab lab();

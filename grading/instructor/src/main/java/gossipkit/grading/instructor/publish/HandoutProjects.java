@@ -58,11 +58,6 @@ final class HandoutProjects {
         return projects;
     }
 
-    Map<Lab, List<String>> starters() {
-        return projects.keySet().stream()
-                .collect(Collectors.toMap(lab -> lab, lab -> projects.get(lab).starter(lab)));
-    }
-
     /** The paths in the handout of the files that learners edit. */
     List<String> edited() {
         return projects.values().stream()

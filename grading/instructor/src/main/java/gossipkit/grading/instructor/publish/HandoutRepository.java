@@ -1,9 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -20,9 +18,6 @@ import java.util.stream.Stream;
 
 /** The git repository of a handout that is to be updated. Tells which files the kit may replace or delete. */
 public final class HandoutRepository {
-
-    /** A line of {@link StarterChanges#FILE}. */
-    static final Pattern CHECKSUM = Pattern.compile("(?m)^(" + LabName.REGEX + ")=(.*)");
 
     private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
     /** Files other than the starter that learners edit, once they have them. */
@@ -143,7 +138,7 @@ public final class HandoutRepository {
     }
 
     private List<Lab> findLabs() {
-        List<String> order = recordedOrder();
+        List<String> order = OldHandouts.orderOfLabs(git, base);
         Stream<String> inModules = baseFiles.stream()
                 .map(STARTER::matcher)
                 .filter(Matcher::matches)
@@ -151,14 +146,6 @@ public final class HandoutRepository {
                 .distinct()
                 .sorted(Comparator.comparingInt(order::indexOf));
         return Stream.concat(inModules, places.keySet().stream()).map(this::lab).toList();
-    }
-
-    /** The labs' order in the file of starter checksums. In older handouts, the order of the README's links. */
-    private List<String> recordedOrder() {
-        Matcher names = baseFiles.contains(StarterChanges.FILE)
-                ? CHECKSUM.matcher(git.run("show", base + ":" + StarterChanges.FILE))
-                : STARTER.matcher(git.attempt("show", base + ":README.md").output());
-        return names.results().map(name -> name.group(1)).toList();
     }
 
     private Lab lab(String name) {

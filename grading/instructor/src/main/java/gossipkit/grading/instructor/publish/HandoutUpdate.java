@@ -59,6 +59,8 @@ public final class HandoutUpdate {
                     .removeIf(path -> repository.isLearnerOwned(path)
                             || starters.contains(path) && repository.hasStarterLike(path));
             replaceKitFiles(tree, kitFiles);
+            // Learners keep the starters that they got, so the checksums are of those, and not of the kit's new ones.
+            new StarterChanges(new KitFolder(tree)).writeChecksums(allLabs);
             kitFiles.keySet().forEach(files::remove);
             List<String> kept = differingPaths(tree, files);
             staging.addAll(Handout.executables(kitFiles));
@@ -74,28 +76,12 @@ public final class HandoutUpdate {
     }
 
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
-        StarterChanges starters = new StarterChanges(new KitFolder(tree));
-        // With the checksums of the new starters, an untouched old one could look edited.
-        Map<String, String> checksums = new TreeMap<>();
-        for (Lab lab : repository.labs()) {
-            starters.handedOut(lab).ifPresent(checksum -> checksums.put(lab.id(), checksum));
-        }
         for (String path : git.filesOf(repository.base())) {
             if (!repository.isLearnerOwned(path) && repository.isRemovable(path)) {
                 Files.delete(tree.resolve(path));
             }
         }
         Handout.write(files, tree);
-        // The checksum of a tests-only lab also covers given tests, which have just been replaced.
-        for (Lab lab : repository.labs().stream().filter(Lab::isTestsOnly).toList()) {
-            checksums.put(lab.id(), starters.checksumOfTests(lab));
-        }
-        Path file = tree.resolve(StarterChanges.FILE);
-        Files.writeString(
-                file,
-                HandoutRepository.CHECKSUM
-                        .matcher(Files.readString(file))
-                        .replaceAll(line -> "$1=" + checksums.getOrDefault(line.group(1), line.group(2))));
     }
 
     /** The learners' files that were left as they are, although the kit has another version. */

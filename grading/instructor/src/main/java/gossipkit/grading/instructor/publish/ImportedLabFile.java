@@ -61,9 +61,8 @@ record ImportedLabFile(
         return files;
     }
 
-    /** The files of a folder, all with {@code defaultRole}, except that hidden checks are private. */
-    static List<ImportedLabFile> in(Path folder, Place place, FileRole defaultRole, boolean isPublished)
-            throws IOException {
+    /** The files of a folder, all with that role. */
+    static List<ImportedLabFile> in(Path folder, Place place, FileRole role, boolean isPublished) throws IOException {
         List<ImportedLabFile> files = new ArrayList<>();
         Set<Path> found = new TreeSet<>(CourseFolder.files(folder));
         if (isPublished) {
@@ -71,7 +70,6 @@ record ImportedLabFile(
         }
         for (Path file : found) {
             String path = PathOrder.nameIn(folder, file);
-            FileRole role = Contents.isHidden(path) ? FileRole.PRIVATE : defaultRole;
             String text = textOf(Files.readAllBytes(file));
             String visible = role == FileRole.GIVEN || role == FileRole.TESTS ? text : "";
             files.add(new ImportedLabFile(file, path, place, role, text, visible, isPublished));

@@ -38,12 +38,8 @@ final class LeakSearch {
     private final List<ImportedLabFile> privateDataFiles;
 
     LeakSearch(ProjectFolder project) throws IOException {
-        this(project.project().getParent().getFileName().toString(), ImportedLabFile.of(project));
-    }
-
-    LeakSearch(String lab, List<ImportedLabFile> ofLab) throws IOException {
-        this.lab = lab;
-        files = new ArrayList<>(ofLab);
+        lab = project.project().getParent().getFileName().toString();
+        files = new ArrayList<>(ImportedLabFile.of(project));
         if (ActiveCourse.folder().isPresent()) {
             Path checks = ActiveCourse.folder().get().checks().resolve(lab);
             files.addAll(ImportedLabFile.in(checks, ImportedLabFile.Place.OTHER, FileRole.PRIVATE, false));

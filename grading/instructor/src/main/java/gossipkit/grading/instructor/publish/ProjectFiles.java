@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.Lab;
@@ -20,7 +19,6 @@ final class ProjectFiles {
     private static final String POM = "pom.xml";
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
-    private final SortedMap<String, byte[]> starter = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     private final ProjectPlace place;
 
@@ -31,7 +29,6 @@ final class ProjectFiles {
         new LeakSearch(project).requireNoneIn(content.byTeachersPaths());
         ProjectLayout layout = content.layout();
         files.putAll(content.files());
-        starter.putAll(content.starter());
         boolean fitsRoot = isOnlyLab && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
         String folder = oldPlace.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
         addPom(new ProjectPom(lab, layout, folder), project);
@@ -45,7 +42,7 @@ final class ProjectFiles {
                 folder + layout.tests(),
                 lab.java().number(),
                 files.keySet().stream()
-                        .filter(path -> !starter.containsKey(path))
+                        .filter(path -> !content.starter().containsKey(path))
                         .map(folder::concat)
                         .toList(),
                 layout.followsStarter());
@@ -69,18 +66,6 @@ final class ProjectFiles {
     /** All files, by their paths relative to the project's folder in the handout. */
     SortedMap<String, byte[]> files() {
         return files;
-    }
-
-    /** The texts of the files whose change shows that a learner has begun the lab. */
-    List<String> starter(Lab lab) {
-        return files.keySet().stream()
-                .filter(path -> lab.isTestsOnly()
-                        ? StarterChanges.mayBeOfTests(lab, path)
-                        : starter.containsKey(path)
-                                && path.endsWith(".java")
-                                && (place.folder() + path).startsWith(place.sources()))
-                .map(path -> TextFile.decode((lab.isTestsOnly() ? files : starter).get(path)))
-                .toList();
     }
 
     ProjectPlace place() {

@@ -85,7 +85,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         paths.removeIf(path -> path.contains(ProjectJar.rootOf(lab.id())));
     }
 
-    /** An update keeps the given types from release 1.2.0: learners' code needs them even after a new import. */
+    /** In a handout that has this lab in the kit's modules, learners' code needs the given types that it got there. */
     @Override
     public boolean keeps(String path) {
         return path.matches("exercise/src/main/(resources|java/gossipkit/" + lab + ")/.*");

@@ -18,10 +18,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.mutation.GradedMutants;
-import gossipkit.grading.quiz.QuizFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,17 +53,10 @@ record ImportedStandard(Lab lab) implements LabStandard {
                 .blaming(folder, "take code out of it, or raise the pass mark");
     }
 
-    /** Only labs that an earlier release imported have instructions with points to compare. */
+    /** The instructions are the teacher's own, in any form. */
     @Override
     public List<Finding> reviewTexts(KitFolder kit, Optional<CheckCatalogue> checks) {
-        List<Finding> findings = new ArrayList<>();
-        if (Files.isDirectory(kit.instructions(lab))) {
-            findings.add(InstructionsReview.reviewPoints(kit, lab));
-        }
-        if (new QuizFiles(kit, lab).exists()) {
-            findings.add(QuizReview.review(kit, lab));
-        }
-        return findings;
+        return List.of();
     }
 
     @Override

@@ -66,14 +66,6 @@ final class InstructionsReview {
         return Finding.of(REQUIREMENT, lab.items().size() + " tasks", flaws);
     }
 
-    /** Compares only the table of tasks and the pass mark. */
-    static Finding reviewPoints(KitFolder kit, Lab lab) {
-        InstructionsReview review = new InstructionsReview(kit, lab, lab.exercise());
-        review.requireLines(ROW, lab.items(), InstructionsReview::row);
-        review.requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
-        return Finding.of(REQUIREMENT, lab.items().size() + " tasks", review.flaws);
-    }
-
     private boolean isMainPart() {
         return part.equals(lab.exercise());
     }

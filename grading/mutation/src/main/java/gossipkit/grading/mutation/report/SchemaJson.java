@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.compat.LegacyImportReader;
 import gossipkit.grading.mutation.Exclusion;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.PitMutation;
@@ -101,7 +100,7 @@ public final class SchemaJson {
 
     private static String status(MutantResult result) {
         // An import keeps only killed mutants, so they must not raise the viewer's score.
-        if (result.mutant().isGenerated() && !LegacyImportReader.countsInReport(result.mutant())) {
+        if (result.mutant().isGenerated()) {
             return "Ignored";
         }
         return switch (result.status()) {

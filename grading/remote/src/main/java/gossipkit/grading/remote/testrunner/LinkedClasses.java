@@ -10,19 +10,13 @@ import java.util.Map;
  * @param classes its class files and those of the given types, which count their steps
  * @param required the top-level classes that learners write
  * @param given the top-level classes that learners get
- * @param assertions whether {@code assert} is on in these classes
  * @param limitFactor multiplies the limits of steps and calls
  * @param locale the default locale with which each run starts, as a language tag
  */
 public record LinkedClasses(
-        Map<String, byte[]> classes,
-        List<String> required,
-        List<String> given,
-        boolean assertions,
-        int limitFactor,
-        String locale) {
+        Map<String, byte[]> classes, List<String> required, List<String> given, int limitFactor, String locale) {
     /** No classes, for tests whose implementation is in another process. */
-    public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), true, 1, "en");
+    public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), 1, "en");
 
     /** Sets the default locale of this JVM, whatever an earlier run has left there. */
     void resetLocale() {

@@ -53,7 +53,6 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         this.traced = traced;
         // As under Maven, and in editors.
         setDefaultAssertionStatus(true);
-        subject.classes().keySet().forEach(name -> setClassAssertionStatus(name, subject.assertions()));
     }
 
     @Override
@@ -85,7 +84,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         return !TestThreads.others().isEmpty();
     }
 
-    /** The tests of a converted lab have left their packages, so a resource beside a test is also found by its file name alone. */
+    /** A resource is also found by its file name alone, since a project need not keep it in the folder of its package. */
     @Override
     protected URL findResource(String name) {
         Optional<File> file = resources.stream()

@@ -213,7 +213,7 @@ public record OwnTestsReport(
 
     /** Whether mutants that the given tests kill earn nothing. */
     boolean countsOnlyMissedMutants() {
-        return lab.isProject();
+        return lab.isImported();
     }
 
     /** How many mutants are not killed only because tests contradict each other. */

@@ -2,25 +2,25 @@ package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.imported.CheckSandbox;
-import gossipkit.grading.core.imported.LinkedSubject;
-import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.importer.migration.CourseMigration;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lab in the layout of 1.3.0, and submissions whose declarations differ from the reference's. */
+/** A migrated lab of release 1.3.0, and submissions whose declarations differ from the reference's. */
 @Tag("slow")
 @Tag("long")
-class OldLinkingTest {
+class MigratedLabTest {
     private static final String JAR = """
         class Jar {
             static final int MAX = 3;
@@ -61,11 +61,8 @@ class OldLinkingTest {
           imported: {classes: [Jar], given: [Guest], runsIn: shop, packages: [shop]}
           items: {jar: {category: Core, points: 100}}
         """;
-    private static final String WITH_THROWS = JAR.replace("(int count)", "(int count) throws Exception");
 
     private static SampleExercise exercise;
-    private static CheckSandbox sandbox;
-    private static LinkedSubject.Sandbox process;
 
     @BeforeAll
     static void writeTheLab(@TempDir Path folder) throws IOException {
@@ -79,16 +76,10 @@ class OldLinkingTest {
                 .with(
                         tests + "Guest.java",
                         "package gossipkit.tests.own; class Guest { static void tip(Jar jar) { jar.add(1); } }")
-                .with(tests + "JarTest.java", TESTS);
+                .with(tests + "JarTest.java", TESTS)
+                .with("course/course.yaml", "");
+        new CourseMigration(new CourseFolder(folder.resolve("course")), notice -> {}).run();
         exercise.load();
-        sandbox = new CheckSandbox(exercise.lab());
-        process = sandbox.open(new Budget());
-    }
-
-    @AfterAll
-    static void close() {
-        process.close();
-        sandbox.close();
     }
 
     private static String failures(String code) throws Ungradable {
@@ -96,26 +87,33 @@ class OldLinkingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        (int count)       | (int count) throws Exception
-        private int       | Jar() throws Exception {} private int
-        ArrayList<String> | List<String>
-        ArrayList<String> | ArrayList<Object>
-        (List<String>     | (ArrayList<String>
-        long coins        | int coins
-        int size          | Object size
-        """)
-    void correctCodeMayDeclareOtherTypesAndExceptions(String part, String replacement) throws Ungradable {
-        assertThat(JAR).contains(part);
-        assertThat(failures(JAR.replace(part, replacement))).isEmpty();
+    @ValueSource(strings = {"", "package shop;", "package gossipkit.exercise.own;"})
+    void correctCodePassesInEachPackageThatTheOldLabAllowed(String head, @TempDir Path submission) throws Exception {
+        Files.writeString(submission.resolve("Jar.java"), head + "import java.util.*; " + JAR);
+
+        assertThat(SampleExercise.failures(exercise.gradeFolder(submission.toString())))
+                .isEmpty();
     }
 
-    @Test
-    void eachTestPassesByTheRuleThatSuitsItInTheSandboxToo() throws Ungradable {
-        String code = WITH_THROWS.replace("int size", "long size").replace("ArrayList<String>", "List<String>");
-
-        assertThat(SampleExercise.failures(exercise.grade(code, Optional.of(process))))
-                .isEmpty();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        (int count)       | (int count) throws Exception          | jar.adds jar.given jar.secret
+        private int       | Jar() throws Exception {} private int | jar.adds jar.given jar.labels jar.refuses jar.size jar.secret
+        ArrayList<String> | List<String>                          | jar.labels
+        ArrayList<String> | ArrayList<Object>                     | jar.labels
+        (List<String>     | (ArrayList<String>                    | jar.labels
+        long coins        | int coins                             | jar.adds
+        int size          | Object size                           | ''
+        int size          | long size                             | ''
+        """)
+    void otherSignaturesFailOnlyTheTestsThatTheyDoNotFit(String part, String replacement, String failed)
+            throws Ungradable {
+        assertThat(JAR).contains(part);
+        assertThat(failures(JAR.replace(part, replacement))
+                        .lines()
+                        .filter(line -> line.startsWith("jar."))
+                        .map(line -> line.split(" ")[0]))
+                .containsExactlyInAnyOrder(StringUtils.split(failed));
     }
 
     @ParameterizedTest
@@ -128,6 +126,6 @@ class OldLinkingTest {
         throw new IllegalArgumentException() | throw new UnsupportedOperationException("TODO 1: add") | jar.refuses CRASHED
         """)
     void wrongCodeStillFails(String part, String replacement, String failure) throws Ungradable {
-        assertThat(failures(WITH_THROWS.replace(part, replacement))).contains(failure);
+        assertThat(failures(JAR.replace(part, replacement))).contains(failure);
     }
 }
