@@ -49,11 +49,6 @@ public record PitMutation(
 
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
-    /** Older caches lack {@code coveredBy}. */
-    public PitMutation {
-        coveredBy = coveredBy == null ? List.of() : coveredBy;
-    }
-
     /** One from PIT's own report, which comes without class files. */
     public static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
         // PIT's name lacks the folder of a sub-package.

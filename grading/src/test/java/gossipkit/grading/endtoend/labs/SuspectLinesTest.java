@@ -2,7 +2,9 @@ package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.grade.Grader;
@@ -74,9 +76,13 @@ class SuspectLinesTest {
 
     @Test
     void aCachedGradeWithoutMethodsGroupsThemByFile() throws Exception {
-        String cached = "{\"lines\":[" + WireText.of(wrongLine) + "],\"source\":[]}";
+        String cached = WireText.of(report).replaceAll("\"methods\":\\[[^]]*],", "");
 
-        assertThat(WireText.read(cached, Suspects.class).byMethod()).isEqualTo(Map.of(HELPER, List.of(wrongLine)));
+        assertThat(readCached(cached).diagnosis().suspects().byMethod())
+                .containsOnlyKeys(report.diagnosis().suspects().lines().stream()
+                        .map(Place::file)
+                        .toList())
+                .hasEntrySatisfying(HELPER, lines -> assertThat(lines).contains(wrongLine));
     }
 
     @Test
@@ -165,8 +171,14 @@ class SuspectLinesTest {
         assertThat(WireText.read(kept, GradeReport.class).diagnosis().suspects())
                 .isEqualTo(report.diagnosis().suspects());
         assertThat(older).doesNotContain("\"suspects\"");
-        assertThat(WireText.read(older, GradeReport.class).diagnosis().suspects())
-                .isEqualTo(Suspects.NONE);
+        assertThat(readCached(older).diagnosis().suspects()).isEqualTo(Suspects.NONE);
+    }
+
+    private static GradeReport readCached(String json) {
+        String fields = json.substring(1);
+        String checksum = new Sha256().addPart("name").addPart(fields).hex();
+        return ChecksummedJson.read("name", "{\"sha256\":\"" + checksum + "\"," + fields, GradeReport.class)
+                .orElseThrow();
     }
 
     private static LoadedSubject withoutCopy(SubjectSources sources, RuntimeException thrown) throws Ungradable {

@@ -1,6 +1,9 @@
 package gossipkit.grading.core.base;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,10 +28,31 @@ public final class ChecksummedJson {
             return Optional.empty();
         }
         try {
-            return Optional.of(WireText.read("{" + fields, kind));
+            JsonNode result = WireText.read("{" + fields, JsonNode.class);
+            addDefaults(result);
+            return Optional.of(WireText.read(result.toString(), kind));
         } catch (JsonProcessingException anotherFormat) {
             return Optional.empty();
         }
+    }
+
+    /** Gives the result of an earlier release today's keys. {@link WireText} fills in lists and optional values. */
+    private static void addDefaults(JsonNode result) {
+        for (ObjectNode report : objectsWith("bonusItems", result)) {
+            report.putIfAbsent("visiblePrinted", report.textNode(""));
+        }
+        for (ObjectNode check : objectsWith("essential", result)) {
+            ObjectNode suspects = check.withObjectProperty("suspects");
+            // Without the names of methods, suspicious lines are grouped by file.
+            suspects.putIfAbsent(
+                    "methods",
+                    suspects.arrayNode().addAll(suspects.path("lines").findValues("file")));
+        }
+        objectsWith("omission", result).forEach(failure -> failure.remove("omission"));
+    }
+
+    private static List<ObjectNode> objectsWith(String key, JsonNode result) {
+        return result.findParents(key).stream().map(ObjectNode.class::cast).toList();
     }
 
     private static String checksumPrefix(String name, String fields) {

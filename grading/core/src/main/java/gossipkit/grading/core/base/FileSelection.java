@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param passedOver the first files that were not compiled, duplicates first
  * @param morePassedOver how many further files were not compiled
  * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
- * @param remarks notes for the learner about the compiled files; null in older cached grades
+ * @param remarks notes for the learner about the compiled files
  */
 public record FileSelection(
         String graded,
@@ -44,7 +44,7 @@ public record FileSelection(
         morePassedOver += Math.max(0, passedOver.size() - PASSED_OVER_MAX);
         passedOver = passedOver.stream().limit(PASSED_OVER_MAX).toList();
         notUtf8 = List.copyOf(notUtf8);
-        remarks = remarks == null ? List.of() : List.copyOf(remarks);
+        remarks = List.copyOf(remarks);
     }
 
     public FileSelection withMore(List<String> moreRemarks) {

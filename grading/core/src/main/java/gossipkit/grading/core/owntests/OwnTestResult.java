@@ -23,13 +23,12 @@ public record OwnTestResult(
         List<String> contradictedBy,
         List<String> disputed) {
 
-    /** Older cached grades lack the last three lists. */
     public OwnTestResult {
         kills = List.copyOf(kills);
         reaches = List.copyOf(reaches);
-        wrongRows = wrongRows == null ? List.of() : List.copyOf(wrongRows);
-        contradictedBy = contradictedBy == null ? List.of() : List.copyOf(contradictedBy);
-        disputed = disputed == null ? List.of() : List.copyOf(disputed);
+        wrongRows = List.copyOf(wrongRows);
+        contradictedBy = List.copyOf(contradictedBy);
+        disputed = List.copyOf(disputed);
     }
 
     public static OwnTestResult wrong(String name, OwnTestFailure fault) {

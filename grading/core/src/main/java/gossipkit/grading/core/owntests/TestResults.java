@@ -16,12 +16,11 @@ public record TestResults(
     /** The results of a submission whose tests could not be graded. */
     public static final TestResults NONE = new TestResults(List.of(), List.of(), List.of());
 
-    /** Older cached grades lack the last two lists. */
     public TestResults {
         tests = List.copyOf(tests);
         leftOut = List.copyOf(leftOut);
-        remarks = remarks == null ? List.of() : List.copyOf(remarks);
-        unrelated = unrelated == null ? List.of() : List.copyOf(unrelated);
+        remarks = List.copyOf(remarks);
+        unrelated = List.copyOf(unrelated);
     }
 
     public TestResults(List<OwnTestResult> tests, List<UngradedCode> leftOut, List<String> remarks) {

@@ -59,8 +59,6 @@ public record CheckReport(
     /** Makes the text safe to print. */
     public CheckReport {
         replay = replay.map(token -> Harmless.line(token, Harmless.CHARS_MAX));
-        // Absent in the grades that earlier releases have kept.
-        suspects = suspects == null ? Suspects.NONE : suspects;
     }
 
     /** What a report says of that result. */

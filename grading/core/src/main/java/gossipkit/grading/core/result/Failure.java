@@ -1,6 +1,5 @@
 package gossipkit.grading.core.result;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
@@ -32,8 +31,6 @@ import java.util.function.UnaryOperator;
  * @param arguments the counterexample of a property, as in {@code fanout = 1, members = 3}
  * @param firstBlamedCall the ordinal of the first call of the step that broke the rule; 0 if the check does not know it
  */
-// Cached grades of 1.6.0 have this field.
-@JsonIgnoreProperties("omission")
 public record Failure(
         Optional<String> rule,
         Optional<String> expected,
@@ -89,15 +86,11 @@ public record Failure(
                 ShortHashes.collideIn(expected.orElse("") + " " + found) ? UnaryOperator.identity() : ShortHashes::in;
         expected = expected.map(shortened).map(Legible::durations).map(Harmless::block);
         found = Harmless.block(Legible.durations(shortened.apply(found)));
-        // Grades that earlier releases kept have no such part.
-        exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
-        compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
-        statement = statement == null ? Optional.empty() : statement.map(Harmless::block);
-        display = display == null ? Optional.empty() : display;
-        arguments = arguments == null ? Optional.empty() : arguments.map(Harmless::block);
-        awkward = awkward == null
-                ? List.of()
-                : awkward.stream().map(Legible::line).map(Harmless::block).toList();
+        exception = exception.map(Harmless::block);
+        compileError = compileError.map(Harmless::block);
+        statement = statement.map(Harmless::block);
+        arguments = arguments.map(Harmless::block);
+        awkward = awkward.stream().map(Legible::line).map(Harmless::block).toList();
     }
 
     /** A failure that one text tells completely. */

@@ -78,12 +78,8 @@ public record GradeReport(
         reason = reason.map(Harmless::block);
         bonusProblem = bonusProblem.map(Harmless::block);
         printed = Harmless.block(printed);
-        // Absent in the grades that earlier releases have kept.
-        remarks = remarks == null
-                ? List.of()
-                : remarks.stream().map(Harmless::block).toList();
-        guarantees = guarantees == null ? List.of() : guarantees;
-        visiblePrinted = visiblePrinted == null ? "" : Harmless.block(visiblePrinted);
+        visiblePrinted = Harmless.block(visiblePrinted);
+        remarks = remarks.stream().map(Harmless::block).toList();
     }
 
     /** The lab that was graded. */

@@ -24,12 +24,6 @@ public record ItemReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckReport> dropped,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> advice) {
 
-    /** A cached grade leaves an empty list out. */
-    public ItemReport {
-        dropped = dropped == null ? List.of() : dropped;
-        advice = advice == null ? List.of() : advice;
-    }
-
     /** A task of which no check is dropped. */
     public ItemReport(Item item, Points points, List<CheckReport> checks) {
         this(item, points, checks, List.of(), List.of());

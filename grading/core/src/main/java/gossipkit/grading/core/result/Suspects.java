@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The suspicious lines of a subject, which may cause a failure. They are a guess, and do not affect the grade.
@@ -35,10 +34,11 @@ public record Suspects(List<Place> lines, List<String> methods, List<SourceLine>
         }
     }
 
-    /** Makes the names safe to print. Older cached grades lack them, so the file name is used instead. */
+    /** Makes the names safe to print. */
     public Suspects {
-        Stream<String> names = methods == null ? lines.stream().map(Place::file) : methods.stream();
-        methods = names.map(name -> Harmless.line(name, SourceLine.CHARS_MAX)).toList();
+        methods = methods.stream()
+                .map(name -> Harmless.line(name, SourceLine.CHARS_MAX))
+                .toList();
     }
 
     public String methodOf(Place line) {
