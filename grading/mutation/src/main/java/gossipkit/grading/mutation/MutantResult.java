@@ -87,9 +87,7 @@ public record MutantResult(
         /** With some seed, every check passed. */
         SURVIVED,
         /** An error in the mutant, which counts in no score. */
-        NOT_COMPILED,
-        /** Only in histories from before 1.7.0, when a limit did not kill a mutant. */
-        TIMED_OUT
+        NOT_COMPILED
     }
 
     /**

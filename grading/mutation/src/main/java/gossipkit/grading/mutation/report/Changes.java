@@ -50,7 +50,7 @@ final class Changes {
     private void compareMutants() {
         now.mutants().forEach((id, fate) -> {
             Fate then = before.mutants().get(id);
-            if (then != null && then.status() != fate.status()) {
+            if (then != null && !fate.status().equals(then.status())) {
                 found.add("mutant " + id + ": " + then.status() + " before, " + fate.status() + " now");
             } else if (then != null) {
                 missing(fate.killedBy(), then.killedBy())
@@ -62,8 +62,8 @@ final class Changes {
     }
 
     private void comparePit() {
-        compare("PIT on the reference, without excluded mutants", text(before.pit()), text(now.pit()));
-        compare("PIT on the variants, without excluded mutants", text(before.variants()), text(now.variants()));
+        compare("PIT on the reference", text(before.pit()), text(now.pit()));
+        compare("PIT on the variants", text(before.variants()), text(now.variants()));
         if (before.pit() != null && now.pit() != null) {
             missing(now.survivors(), before.survivors()).forEach(one -> found.add("survives PIT now: " + one));
             missing(before.survivors(), now.survivors()).forEach(one -> found.add("no longer survives PIT: " + one));

@@ -1,5 +1,7 @@
 package gossipkit.grading.mutation.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.WireText;
@@ -12,19 +14,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/**
- * The reports so far in a folder, the oldest first, in short.
- *
- * @param schema of this file
- * @param reports what each said
- */
-record History(int schema, List<Snapshot> reports) {
+/** The reports so far in a folder, the oldest first, in short. */
+record History(List<HistoryEntry> entries) {
 
     static final String FILE = "history.json";
 
     private static final int SCHEMA = 1;
     private static final int REPORTS_MAX = 20;
+
+    private record Stored(int schema, ArrayNode reports) {}
 
     /**
      * That of a folder; empty if there is none.
@@ -34,23 +34,21 @@ record History(int schema, List<Snapshot> reports) {
     static History in(Path folder) {
         Path file = folder.resolve(FILE);
         if (Files.notExists(file)) {
-            return new History(SCHEMA, List.of());
+            return new History(List.of());
         }
         try {
-            History history = WireText.read(TextFile.contentOf(file), History.class);
-            if (history == null
-                    || history.reports == null
-                    || !history.reports.stream().allMatch(History::isWhole)) {
+            Stored stored = WireText.read(TextFile.contentOf(file), Stored.class);
+            if (stored == null || stored.schema != SCHEMA || stored.reports == null) {
                 throw foreign(file);
             }
-            return history;
+            List<HistoryEntry> entries = new ArrayList<>();
+            for (JsonNode report : stored.reports) {
+                entries.add(HistoryEntry.read(report).orElseThrow(() -> foreign(file)));
+            }
+            return new History(List.copyOf(entries));
         } catch (IOException e) {
             throw foreign(file);
         }
-    }
-
-    private static boolean isWhole(Snapshot report) {
-        return report != null && report.checks() != null && report.mutants() != null && report.survivors() != null;
     }
 
     private static UsageError foreign(Path file) {
@@ -59,20 +57,22 @@ record History(int schema, List<Snapshot> reports) {
 
     /** Only the reports of that lab. */
     History about(Lab lab) {
-        return new History(
-                schema,
-                reports.stream()
-                        .filter(report -> report.lab().equals(Optional.of(lab)))
-                        .toList());
+        return new History(entries.stream()
+                .filter(entry -> entry.report().lab().equals(Optional.of(lab)))
+                .toList());
+    }
+
+    List<Snapshot> reports() {
+        return entries.stream().map(HistoryEntry::report).toList();
     }
 
     Optional<Snapshot> last() {
-        return reports.isEmpty() ? Optional.empty() : Optional.of(reports.get(reports.size() - 1));
+        return latest(Function.identity());
     }
 
     /** That part of the last report that has it. A report without PIT in between thus hides no change. */
     <T> Optional<T> latest(Function<Snapshot, T> part) {
-        return reports.stream().map(part).filter(Objects::nonNull).reduce((earlier, later) -> later);
+        return reports().stream().map(part).filter(Objects::nonNull).reduce((earlier, later) -> later);
     }
 
     /** With one more, unless it says the same as the last; the oldest go. */
@@ -80,13 +80,14 @@ record History(int schema, List<Snapshot> reports) {
         if (last().equals(Optional.of(report))) {
             return this;
         }
-        List<Snapshot> all = new ArrayList<>(reports);
-        all.add(report);
-        return new History(schema, List.copyOf(all.subList(Math.max(0, all.size() - REPORTS_MAX), all.size())));
+        List<HistoryEntry> all = new ArrayList<>(entries);
+        all.add(new HistoryEntry(WireText.of(report), report));
+        return new History(List.copyOf(all.subList(Math.max(0, all.size() - REPORTS_MAX), all.size())));
     }
 
     /** As the file's text. */
     String text() {
-        return WireText.of(this) + "\n";
+        String reports = entries.stream().map(HistoryEntry::json).collect(Collectors.joining(","));
+        return "{\"schema\":" + SCHEMA + ",\"reports\":[" + reports + "]}\n";
     }
 }

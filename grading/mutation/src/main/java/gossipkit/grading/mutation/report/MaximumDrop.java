@@ -32,8 +32,9 @@ public final class MaximumDrop {
             drops.add(lab + "no score, because " + MutationPhrases.FAILING_REFERENCE);
         } else {
             Snapshot now = Snapshot.of(report);
-            Optional<Score> written = history.latest(new WrittenScore(report.matrix())::scoreIn);
-            compare(lab + "written mutants", written, now.written(), "");
+            Optional<Score> written =
+                    history.latest(earlier -> earlier.written().orElse(null));
+            compare(lab + "written mutants", written, report.score(), "");
             compare(
                     lab + "PIT on the reference",
                     history.latest(Snapshot::pit),

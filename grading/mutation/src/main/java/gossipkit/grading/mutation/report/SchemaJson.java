@@ -106,7 +106,6 @@ public final class SchemaJson {
         return switch (result.status()) {
             case KILLED -> "Killed";
             case SURVIVED -> "Survived";
-            case TIMED_OUT -> "Timeout";
             case NOT_COMPILED -> "CompileError";
         };
     }

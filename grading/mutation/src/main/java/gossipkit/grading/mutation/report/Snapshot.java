@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.mutation.MutantResult;
@@ -27,8 +26,8 @@ import java.util.TreeMap;
  * @param pit PIT's score on the reference without excluded mutants, or null
  * @param survivors the mutations that survived PIT, as their list names them
  * @param variants PIT's score on the variants without excluded mutants, or null
- * @param written the score of the written mutants; null before 1.6.0
- * @param variantSurvivors the mutations that survived PIT in a variant, each with that variant's name; null before 1.9.0
+ * @param written the score of the written mutants, if it is known
+ * @param variantSurvivors the mutations that survived PIT in a variant, each with that variant's name, if they are known
  */
 record Snapshot(
         String kit,
@@ -39,21 +38,28 @@ record Snapshot(
         Score pit,
         List<String> survivors,
         Score variants,
-        Score written,
-        @JsonInclude(JsonInclude.Include.NON_NULL) List<String> variantSurvivors) {
+        Optional<Score> written,
+        Optional<List<String>> variantSurvivors) {
 
     /**
      * What became of a mutant.
      *
+     * @param status as that report has named it
      * @param killedBy the ids of the checks
      */
-    record Fate(MutantResult.Status status, List<String> killedBy) {}
+    record Fate(String status, List<String> killedBy) {
+
+        boolean is(MutantResult.Status other) {
+            return other.name().equals(status);
+        }
+    }
 
     static Snapshot of(InstructorReport report) {
         SortedMap<String, Fate> fates = new TreeMap<>();
         report.matrix()
                 .mutants()
-                .forEach(result -> fates.put(result.mutant().id(), new Fate(result.status(), result.killedBy())));
+                .forEach(result ->
+                        fates.put(result.mutant().id(), new Fate(result.status().name(), result.killedBy())));
         return new Snapshot(
                 report.matrix().reference().header().kit(),
                 report.matrix().seed(),
@@ -66,11 +72,11 @@ record Snapshot(
                         .map(PitMutation::key)
                         .toList(),
                 score(report.pit().ofVariants()),
-                report.score(),
-                report.pit().variants().stream()
+                Optional.of(report.score()),
+                Optional.of(report.pit().variants().stream()
                         .flatMap(variant -> variant.survivors().stream())
                         .map(Snapshot::nameOf)
-                        .toList());
+                        .toList()));
     }
 
     /** How {@link #survivors} or {@link #variantSurvivors} lists that one. Several can have the same name. */
@@ -78,14 +84,6 @@ record Snapshot(
         PitTarget target = survivor.target();
         return (target.isReference() ? "" : target.sources().name() + ": ")
                 + survivor.mutation().key();
-    }
-
-    /** The share of all its mutants that is killed, whether written or generated. */
-    Score scoreOfAll() {
-        long killed = mutants.values().stream()
-                .filter(fate -> fate.status() == MutantResult.Status.KILLED)
-                .count();
-        return new Score((int) killed, mutants.size());
     }
 
     private static Score score(PitOutcome outcome) {

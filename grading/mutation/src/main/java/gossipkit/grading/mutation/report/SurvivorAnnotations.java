@@ -82,10 +82,11 @@ final class SurvivorAnnotations {
     }
 
     private static Age age(MutantResult written, History history) {
-        Optional<MutantResult.Status> before = history.last()
+        boolean survivedBefore = history.last()
                 .map(last -> last.mutants().get(written.mutant().id()))
-                .map(Snapshot.Fate::status);
-        return history.last().isEmpty() || before.equals(Optional.of(written.status())) ? Age.OTHER : Age.NEW;
+                .filter(fate -> fate.is(written.status()))
+                .isPresent();
+        return history.last().isEmpty() || survivedBefore ? Age.OTHER : Age.NEW;
     }
 
     private static void addPit(PitOutcome outcome, Lab lab, History history, List<Mark> marks) {
@@ -95,7 +96,9 @@ final class SurvivorAnnotations {
             if (one.mutation().isOpen()) {
                 Optional<List<String>> before = one.target().isReference()
                         ? history.latest(report -> report.pit() == null ? null : report.survivors())
-                        : history.latest(report -> report.variants() == null ? null : report.variantSurvivors());
+                        : history.latest(report -> report.variants() == null
+                                ? null
+                                : report.variantSurvivors().orElse(null));
                 Age age = before.map(names -> age(Snapshot.nameOf(one), names, now))
                         .orElse(Age.OTHER);
                 Place place = new Place(one.mutation().file(), one.mutation().line());

@@ -32,33 +32,22 @@ public record WrittenScore(KillMatrix matrix) {
                         : "written mutants killed: " + score()));
         lines.addAll(matrix.errors());
         previousReport
-                .map(this::scoreIn)
+                .flatMap(Snapshot::written)
                 .filter(before -> !before.equals(score()))
                 .ifPresent(before ->
                         lines.add("since the last complete report: " + count(before) + ", now " + count(score())));
         for (MutantResult result : matrix.compiled()) {
             KnownMutant mutant = result.mutant();
             Status status = result.status();
-            Optional<Status> before = previousReport
-                    .map(report -> report.mutants().get(mutant.id()))
-                    .map(Snapshot.Fate::status);
+            Optional<Snapshot.Fate> before =
+                    previousReport.map(report -> report.mutants().get(mutant.id()));
             if (status != Status.KILLED) {
                 lines.add(status + ": " + mutant.id() + " (" + mutant.title() + ")");
-            } else if (before.orElse(status) != status) {
+            } else if (before.filter(fate -> !fate.is(status)).isPresent()) {
                 lines.add("killed now: " + mutant.id());
             }
         }
         return lines;
-    }
-
-    /**
-     * The score of the written mutants in an earlier report. An old report has only a total, which is used if the lab
-     * has no generated mutants. Otherwise the result is null.
-     */
-    Score scoreIn(Snapshot report) {
-        boolean allAreWritten =
-                matrix.mutants().stream().map(MutantResult::mutant).noneMatch(KnownMutant::isGenerated);
-        return report.written() == null && allAreWritten ? report.scoreOfAll() : report.written();
     }
 
     private static String count(Score score) {

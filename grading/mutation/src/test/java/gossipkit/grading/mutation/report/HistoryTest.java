@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryTest {
 
@@ -69,17 +71,48 @@ class HistoryTest {
         assertThat(History.in(folder.resolve("seal")).reports()).hasSize(1);
     }
 
-    @Test
-    void theReportOfAnEarlierReleaseStaysAsItWasStored() throws IOException {
-        String stored = """
-                {"kit":"1.8.0","seed":1,"seeds":1,"checks":["%s"],"mutants":{},"pit":null,"survivors":[],\
-                "variants":null,"written":{"killed":0,"of":0}}""".formatted(SmallReport.ANSWERS);
-        Files.writeString(folder.resolve("history.json"), "{\"schema\":1,\"reports\":[" + stored + "]}");
+    /** Both first formats have the version 1.0.0. Releases from 1.6.0 added the null to an older report. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1.0.0 | ''
+            1.1.0 | ,"variants":null
+            1.2.0 | ,"variants":{"killed":1,"of":2}
+            1.3.0 | ,"variants":null
+            1.4.0 | ,"variants":null
+            1.5.0 | ,"variants":null
+            1.5.0 | ,"variants":null,"written":null
+            1.6.0 | ,"variants":null,"written":{"killed":2,"of":2}
+            1.7.0 | ,"variants":null,"written":{"killed":2,"of":2}
+            1.8.0 | ,"variants":{"killed":1,"of":2},"written":{"killed":2,"of":2}
+            1.9.0 | ,"variants":null,"written":{"killed":2,"of":2},"variantSurvivors":[]
+            """)
+    void theReportOfAnEarlierReleaseIsComparedAndStaysAsItWasStored(String kit, String laterKeys) throws IOException {
+        String stored = storeReport(kit, "KILLED", laterKeys);
 
-        write(Status.KILLED);
-
+        assertThat(describe(Status.SURVIVED)).contains("since the last complete report: 2 of 2, now 1 of 2");
+        assertThat(write(Status.SURVIVED).changes().orElseThrow()).contains("mutant two: KILLED before, SURVIVED now");
         assertThat(History.in(folder).reports()).hasSize(2);
+        assertThat(folder.resolve("history.json")).content().contains("[" + stored + ",{");
+        Schemas.assertValid(folder.resolve("history.json"));
+    }
+
+    @Test
+    void aMutantThatTimedOutInAnEarlierReleaseWasNeitherKilledNorASurvivor() throws IOException {
+        String stored = storeReport("1.5.0", "TIMED_OUT", "");
+
+        assertThat(describe(Status.KILLED))
+                .contains("since the last complete report: 1 of 2, now 2 of 2", "killed now: two");
+        assertThat(write(Status.KILLED).changes().orElseThrow()).contains("mutant two: TIMED_OUT before, KILLED now");
         assertThat(folder.resolve("history.json")).content().contains(stored);
+    }
+
+    /** Up to 1.2.0, PIT's score counted the excluded mutants. */
+    @Test
+    void anEarlierScoreOfPitIsNotSaidToLackExcludedMutants() throws IOException {
+        storeReport("1.2.0", "KILLED", "");
+
+        assertThat(write(Status.KILLED).changes().orElseThrow())
+                .anyMatch(change -> change.startsWith("PIT on the reference: 7 / 9"));
     }
 
     @Test
@@ -129,6 +162,19 @@ class HistoryTest {
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("move it away");
         assertThat(file).hasContent("{\"mine\": true}");
+    }
+
+    private String storeReport(String kit, String statusOfTwo, String laterKeys) throws IOException {
+        String stored = """
+                {"kit":"%s","seed":1,"seeds":1,"checks":["%s"],"mutants":{"mute":{"status":"KILLED","killedBy":[]},\
+                "two":{"status":"%s","killedBy":[]}},"pit":{"killed":7,"of":9},"survivors":[]%s}""".formatted(kit, SmallReport.ANSWERS, statusOfTwo, laterKeys);
+        Files.writeString(folder.resolve("history.json"), "{\"schema\":1,\"reports\":[" + stored + "]}");
+        return stored;
+    }
+
+    private List<String> describe(Status other) {
+        InstructorReport report = SmallReport.report(List.of(SmallReport.ANSWERS), other);
+        return new InstructorFolder(folder).describe(new WrittenScore(report.matrix()));
     }
 
     private static Snapshot snapshot(Status other) {

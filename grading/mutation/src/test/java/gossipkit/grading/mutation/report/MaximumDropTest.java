@@ -90,6 +90,18 @@ class MaximumDropTest {
                         "  swim: PIT on the reference: there is no earlier score to compare with");
     }
 
+    @Test
+    void aTotalWithGeneratedMutantsIsNoScoreOfTheWrittenOnes() throws IOException {
+        Files.writeString(out.resolve(History.FILE), """
+                {"schema":1,"reports":[{"kit":"1.5.0","seed":1,"seeds":1,"checks":["%s"],"pit":null,"survivors":[],
+                "mutants":{"till-add-operator-1":{"status":"KILLED","killedBy":[]}}}]}""".formatted(SmallReport.ANSWERS));
+
+        assertThat(compare("0", SmallReport.report()).lines())
+                .contains(
+                        "--max-drop is not exceeded.",
+                        "  swim: written mutants: there is no earlier score to compare with");
+    }
+
     private void write(InstructorReport report) {
         new InstructorFolder(out).write(List.of(report));
     }

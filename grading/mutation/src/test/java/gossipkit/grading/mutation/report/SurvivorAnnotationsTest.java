@@ -46,6 +46,17 @@ class SurvivorAnnotationsTest {
     }
 
     @Test
+    void noSurvivorIsNewAfterAReportThatDidNotListThoseOfVariants() throws IOException {
+        InstructorReport report = report(Status.KILLED, "A", "AB");
+        new InstructorFolder(folder).write(List.of(report));
+        Path history = folder.resolve("swim").resolve(History.FILE);
+        Files.writeString(history, Files.readString(history).replaceAll(",\"variantSurvivors\":.*\"]", ""));
+
+        assertThat(history).content().doesNotContain("variantSurvivors");
+        assertThat(annotations(report)).hasSize(3).noneMatch(line -> line.contains("new"));
+    }
+
+    @Test
     void theFirstReportCallsNoneNewAndSkipsExcludedOnes() throws IOException {
         assertThat(annotations(SmallReport.report()))
                 .hasSize(2)
