@@ -45,6 +45,7 @@
 <div><dt>kept/</dt><dd>The cached grades.</dd></div>
 <div><dt>private/</dt><dd>With a hidden seed: the cached grades, and complete reports with replay commands.</dd></div>
 <div><dt>earlier-reports/</dt><dd>The reports of submissions that are gone.</dd></div>
+<div><dt>results-format.json</dt><dd>The number of this folder's format.</dd></div>
 <div><dt>batch.lock</dt><dd>Keeps a second batch out while one runs.</dd></div>
 </dl>
 </section>

@@ -76,7 +76,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
 
     private String change(RecordedMark old, RecordedMark now) {
         List<String> parts = new ArrayList<>(List.of(old.result() + " -> " + now.result()));
-        List<String> causes = before.migrated() ? guessedCauses(old, now) : causes(old, now);
+        List<String> causes = causes(old, now);
         parts.addAll(causes);
         if (!now.hasMark()) {
             parts.add("now: " + now.remark());
@@ -86,8 +86,9 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         return String.join("; ", parts);
     }
 
-    private static List<String> causes(RecordedMark old, RecordedMark now) {
+    private List<String> causes(RecordedMark old, RecordedMark now) {
         List<MarkFactor> factors = Stream.of(MarkFactor.values())
+                .filter(factor -> factor == MarkFactor.SCORE || !before.migrated())
                 .filter(factor -> factor.explains(old, now))
                 .toList();
         List<String> causes = new ArrayList<>();
@@ -97,26 +98,6 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
             changedInputs(old, now).ifPresent(causes::add);
         }
         factors.forEach(factor -> causes.add(factor.words + ": " + factor.valueIn(old) + " -> " + factor.valueIn(now)));
-        return causes;
-    }
-
-    /** The causes if the earlier run is from an old release, which recorded only the score and the mark. */
-    private static List<String> guessedCauses(RecordedMark old, RecordedMark now) {
-        if (old.markMinusScore().isEmpty() || now.markMinusScore().isEmpty()) {
-            return List.of();
-        }
-        List<String> causes = new ArrayList<>();
-        boolean adjusted = !old.markMinusScore().equals(now.markMinusScore());
-        if (!adjusted || !MarkFactor.SCORE.valueIn(old).equals(MarkFactor.SCORE.valueIn(now))) {
-            String knownChanges =
-                    changedInputs(old, now).map(inputs -> inputs + ", and ").orElse("");
-            causes.add("cause unknown: " + knownChanges + "the last run did not record the code or the course");
-        }
-        if (adjusted) {
-            causes.add("lateness, --adjust and the course's rules add: "
-                    + old.markMinusScore().orElseThrow() + " -> "
-                    + now.markMinusScore().orElseThrow());
-        }
         return causes;
     }
 

@@ -12,12 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The marks of the last batch run, stored in the results folder so that the next run can list what has changed.
  *
- * @param migrated whether they come from the tables of an earlier release, which record only the score
+ * @param migrated whether they were recovered from the tables, where the score is the only factor
  */
 public record MarkRecord(
         String lab,
@@ -30,12 +29,11 @@ public record MarkRecord(
             Json.MAPPER.readerFor(MarkRecord.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     /** Reads the record of a results folder; empty if the file is missing or damaged. */
-    public static Optional<MarkRecord> read(Path out, Consumer<String> warnings) {
+    public static Optional<MarkRecord> read(Path out) {
         Path file = out.resolve(FILE);
         try {
             return Files.exists(file) ? Optional.ofNullable(READER.readValue(file.toFile())) : Optional.empty();
-        } catch (IOException e) {
-            warnings.accept(file + " cannot be read, so this run compares its marks with " + Gradebook.MARKS);
+        } catch (IOException damaged) {
             return Optional.empty();
         }
     }

@@ -6,10 +6,7 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.table.CellNumbers;
-import java.math.BigDecimal;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * One learner's result in one batch run, as {@link MarkRecord} stores it for comparison with the next run.
@@ -49,15 +46,5 @@ public record RecordedMark(
 
     String result() {
         return hasMark() ? mark + (passed ? " passed" : " not passed") : "no mark";
-    }
-
-    public boolean differsFromScore() {
-        return markMinusScore().filter(points -> points.signum() != 0).isPresent();
-    }
-
-    Optional<BigDecimal> markMinusScore() {
-        return CellNumbers.parse(mark)
-                .flatMap(points ->
-                        CellNumbers.parse(MarkFactor.SCORE.valueIn(this)).map(points::subtract));
     }
 }

@@ -261,7 +261,7 @@ class RandomClassesTest {
     }
 
     private static Gradebook gradebook(Roster roster, Table table, List<Submission> all, Path folder) {
-        ExportRecord exported = ExportRecord.of(folder.resolve("out"), "swim", "swim", warning -> {});
+        ExportRecord exported = ExportRecord.read(folder.resolve("out"));
         return new Gradebook(
                 roster,
                 Optional.of(new ImportFile(table, "swim", "swim", exported, false)),

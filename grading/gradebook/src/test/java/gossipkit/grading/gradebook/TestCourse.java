@@ -83,7 +83,7 @@ public final class TestCourse {
     TestCourse exported(int row, String mark, String text) {
         Path out = folder.resolve("out");
         String key = LearningPlatform.formatOf(table).column(column).key();
-        ExportRecord.of(out, column, "swim", warning -> {})
+        ExportRecord.read(out)
                 .with(List.of(
                         new ExportRecord.Export(key, roster.learners().get(row).key(), "swim", mark, text, false)))
                 .write(new OutputFolder(out));
@@ -112,7 +112,7 @@ public final class TestCourse {
             Files.createFile(handedIn.resolve(file));
         }
         download = SubmissionDownload.in(handedIn, Optional.of(roster));
-        ExportRecord exported = ExportRecord.of(folder.resolve("out"), column, "swim", warning -> {});
+        ExportRecord exported = ExportRecord.read(folder.resolve("out"));
         book = new Gradebook(
                 roster,
                 Optional.of(new ImportFile(table, column, "swim", exported, overwrite)),

@@ -25,6 +25,7 @@ class EarlierMarksTest {
     @ValueSource(strings = {"moodle", "canvas"})
     void aRegradeReplacesThemButDropsNoCorrection(String platform) throws IOException {
         assertThat(regrade("1.2.0", platform))
+                .containsPattern("Kahn.*: 80.0 passed -> 90.0 passed")
                 .containsPattern("the upload changes .*Kahn")
                 .containsPattern("not written for .*Byron.*no design note: -15.0")
                 .containsPattern("not written for .*Young");
@@ -49,6 +50,7 @@ class EarlierMarksTest {
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {
         assertThat(regrade(release, platform))
+                .containsPattern("Kahn.*: 80.0 passed -> 90.0 passed")
                 .containsPattern("the upload changes .*Kahn")
                 .containsPattern("Byron.*final mark: 85.0 .*no design note: -15.0")
                 .doesNotContain("the code has changed since")

@@ -77,9 +77,6 @@ public final class Adjustments {
     private static final Column MARK = Column.number("mark", "Final mark");
     private static final Column UNTIL = Column.text("until", "Extension", "Extension until");
 
-    /** The columns that release 1.2.0 ignored, so that older tables may use them for the instructor's notes. */
-    public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
-
     /** The columns that {@link #addLateDays} reads. */
     public static final TableLayout LATE = TableLayout.of(LEARNER_COLUMNS, DAYS);
 
@@ -108,11 +105,14 @@ public final class Adjustments {
                 "the header must be name, reason, and any of points, " + others);
     }
 
-    /** Finds the named columns that the table uses for notes, as release 1.2.0 allowed. Maps name to header. */
+    /**
+     * Finds the named columns that the table uses for notes, and maps name to header. A column is no note if each line
+     * that fills it would be incomplete without it.
+     */
     public static Map<String, String> notesIn(Table table, List<String> names) {
         int points = table.indexOf(POINTS);
         int reason = table.indexOf(REASON);
-        Predicate<InputRow> isValidInOldFormat =
+        Predicate<InputRow> isComplete =
                 row -> row.cell(points).isEmpty() == row.cell(reason).isEmpty();
         Map<String, String> notes = new LinkedHashMap<>();
         for (Column column : List.of(MARK, DAYS, UNTIL)) {
@@ -120,10 +120,11 @@ public final class Adjustments {
             List<InputRow> filled = table.rows().stream()
                     .filter(row -> !row.cell(index).isEmpty())
                     .toList();
-            boolean hasOldColumns = points >= 0 && reason >= 0 && index >= 0;
+            boolean hasPointsAndReason = points >= 0 && reason >= 0;
             if (names.contains(column.name())
-                    && hasOldColumns
-                    && (filled.isEmpty() || filled.stream().anyMatch(isValidInOldFormat))) {
+                    && index >= 0
+                    && hasPointsAndReason
+                    && (filled.isEmpty() || filled.stream().anyMatch(isComplete))) {
                 notes.put(column.name(), Harmless.name(table.header().get(index)));
             }
         }

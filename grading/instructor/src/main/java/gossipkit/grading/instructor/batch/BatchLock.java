@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 /** A file lock that keeps two batches from writing to the same results folder. */
 public final class BatchLock implements AutoCloseable {
 
+    public static final String FILE = "batch.lock";
+
     private final Path out;
     private final FileChannel lockFile;
 
@@ -23,8 +25,7 @@ public final class BatchLock implements AutoCloseable {
     /** The operating system releases the lock when this process ends, even after a crash. */
     private static FileChannel lock(Path out) {
         try {
-            FileChannel file =
-                    FileChannel.open(out.resolve("batch.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel file = FileChannel.open(out.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (acquire(file)) {
                 return file;
             }

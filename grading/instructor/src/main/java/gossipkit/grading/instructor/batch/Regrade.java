@@ -85,6 +85,7 @@ public final class Regrade {
     }
 
     private static Map<String, Graded> read(Path results) {
+        ResultsFormat.requireKnown(results);
         if (!Files.isRegularFile(results.resolve("grades.csv"))) {
             throw new UsageError("there is no grades.csv in " + results + ": name a folder that kit batch has written");
         }
@@ -128,7 +129,7 @@ public final class Regrade {
     /** @param result points and verdict; empty if the learner has no mark */
     private record FinalMark(String learner, String result) {}
 
-    /** The final marks by submission, or by learner where there is none. Earlier kits wrote no such file. */
+    /** The final marks by submission, or by learner where there is none. An interrupted batch may have no such file. */
     private static Map<String, List<FinalMark>> marks(Path file) {
         Map<String, List<FinalMark>> marks = new TreeMap<>();
         if (Files.exists(file)) {

@@ -72,8 +72,8 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    KeptOptions terms(Path out, Lab lab, Consumer<String> notices) {
-        return gradebook.terms(out, lab, notices);
+    KeptOptions terms(Path out, Lab lab, MarkingScheme.Work work, Consumer<String> notices) {
+        return gradebook.terms(out, lab, work, notices);
     }
 
     GradebookOptions.Opened open(

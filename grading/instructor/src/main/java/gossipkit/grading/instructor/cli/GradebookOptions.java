@@ -20,7 +20,10 @@ import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.HandInReader;
+import gossipkit.grading.instructor.batch.OptionsFolder;
+import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.migration.ResultsMigration;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,9 +94,16 @@ final class GradebookOptions {
                     "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,show-hidden.")
     private List<String> forgotten = new ArrayList<>();
 
-    /** What that results folder keeps, less what this run drops. */
-    KeptOptions terms(Path out, Lab lab, Consumer<String> notices) {
+    /** Brings that results folder to today's format, and returns the warnings. */
+    List<String> migrate(Path out, Lab lab, Work work) {
+        return ResultsMigration.run(out, lab, work, column);
+    }
+
+    /** Migrates that results folder, and returns what it keeps, less what this run drops. */
+    KeptOptions terms(Path out, Lab lab, Work work, Consumer<String> notices) {
+        List<String> warnings = migrate(out, lab, work);
         KeptOptions kept = new KeptOptions(out, lab, notices);
+        warnings.forEach(kept::warn);
         forgotten.forEach(kept::forget);
         return kept;
     }
@@ -103,16 +113,14 @@ final class GradebookOptions {
      *
      * @param gradebook has the adjustments, and no marks yet
      */
-    record Opened(Submissions submissions, Gradebook gradebook, KeptOptions terms, ExportRecord exported) {
+    record Opened(Submissions submissions, Gradebook gradebook, KeptOptions terms) {
 
-        /** Saves the options and a migrated record before grading begins, so that an interrupted run loses neither. */
+        /** Saves the format and the options before grading begins, so that an interrupted run loses neither. */
         void keep() {
-            OutputFolder out = new OutputFolder(terms.out());
-            BatchLock lock = new BatchLock(out.path());
+            BatchLock lock = new BatchLock(new OutputFolder(terms.out()).path());
             try (lock) {
-                exported.write(out);
+                ResultsFormat.write(terms.out());
                 terms.save();
-                terms.lastRun().saveRecoveredMarks(out);
             }
         }
 
@@ -148,7 +156,7 @@ final class GradebookOptions {
                         .addTeams(teams.reportIgnored(kept::tell), kept.unknownNames()));
         String kind = work.kindIn(lab);
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
-        ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
+        ExportRecord exported = ExportRecord.read(kept.out());
         if (table.isPresent() && roster.isEmpty()) {
             kept.tell(
                     "this run removes the files to upload, because the saved roster may lack marks that you have entered on"
@@ -178,7 +186,7 @@ final class GradebookOptions {
         if (!countsDays && !atDeadline) {
             gradebook.adjustments().noteUnusedExtensions();
         }
-        return new Opened(graded, gradebook, kept, exported);
+        return new Opened(graded, gradebook, kept);
     }
 
     /** A course holds code, so the kit loads only one that the user names. */
@@ -214,14 +222,14 @@ final class GradebookOptions {
     }
 
     private static List<String> noteColumns(Table table, KeptOptions kept) {
-        List<String> before = NormalizedWords.of(kept.text(KeptOptions.NOTES).orElse(""));
+        List<String> before = NormalizedWords.of(kept.text(OptionsFolder.NOTES).orElse(""));
         Map<String, String> notes = Adjustments.notesIn(table, before);
         if (!before.isEmpty()) {
-            kept.put(KeptOptions.NOTES, String.join("\n", notes.keySet()));
+            kept.put(OptionsFolder.NOTES, String.join("\n", notes.keySet()));
         }
         notes.forEach((name, header) -> kept.warn(table.source() + ": the column \"" + header
                 + "\" stays a note, as in the release that began this folder. To make it count, remove the line \""
-                + name + "\" from " + kept.fileOf(KeptOptions.NOTES) + ". With --forget notes, all columns count"));
+                + name + "\" from " + kept.fileOf(OptionsFolder.NOTES) + ". With --forget notes, all columns count"));
         return List.copyOf(notes.keySet());
     }
 

@@ -22,6 +22,7 @@ import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.Bug;
 import gossipkit.grading.instructor.exam.Hunt;
@@ -76,6 +77,7 @@ final class HuntCommand extends Subcommand {
         if (named.isGiven()) {
             named.one().requireCodeFor("hunt");
         }
+        ResultsFormat.requireKnown(folder);
         Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
         return submissions == null ? deal(hunt, gradebook.roster(terminal::notice), seed) : mark(hunt, seed);
     }
@@ -92,6 +94,8 @@ final class HuntCommand extends Subcommand {
                     + " whoever has seen the reference finds them by comparing");
         }
         int inKit = Bug.all(equipment.kit(), Labs.whole(lab.id())).size();
+        gradebook.migrate(folder, lab, MarkingScheme.Work.HUNT).forEach(terminal::notice);
+        ResultsFormat.write(folder);
         int now = hunt.deal(roster, bugs, seed.value());
         lab.terms().course().ifPresent(this::say);
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
@@ -110,7 +114,7 @@ final class HuntCommand extends Subcommand {
                 lab,
                 MarkingScheme.Work.HUNT,
                 submissions,
-                gradebook.terms(folder, lab, terminal::notice),
+                gradebook.terms(folder, lab, MarkingScheme.Work.HUNT, terminal::notice),
                 Optional.empty());
         opened.keep();
         Submissions handedIn = opened.submissions();

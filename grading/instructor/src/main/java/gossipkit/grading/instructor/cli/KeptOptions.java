@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
+import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,9 +34,6 @@ import java.util.stream.Stream;
  */
 final class KeptOptions {
 
-    /** The columns of --adjust that do not count, because they were notes in release 1.2.0. */
-    static final String NOTES = "notes";
-
     static final List<String> NAMES = List.of(
             "adjust",
             "anonymous",
@@ -50,46 +48,37 @@ final class KeptOptions {
             "late",
             "late-cost",
             "late-from-roster",
-            NOTES,
+            OptionsFolder.NOTES,
             "roster",
             "seed",
             "show-hidden");
 
-    private static final String LAB_FILE = "lab.txt";
-    private static final String MATCHED_NAMES = "fitted-names";
     private static final List<String> TABLES_NAMING_LEARNERS = List.of("adjust", "late", "groups");
     private static final List<String> ADJUSTMENT_TABLES = List.of("adjust", "late");
-    private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
     private final Path out;
-    private final Path folder;
+    private final OptionsFolder folder;
     private final Consumer<String> notices;
     private final Map<String, byte[]> filesToWrite = new TreeMap<>();
     private final List<String> filesToDrop = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
-    private final Map<String, String> inherited = new TreeMap<>();
     private final LastRun lastRun;
     private final UnknownNamePolicy unknownNames = new UnknownNamePolicy(this::warn);
 
     /** Warns that reports show the hidden checks. That cannot be undone, so this warning comes last. */
     private Optional<String> leakWarning = Optional.empty();
 
-    /** Each lab keeps its own options, since downloads of two labs often share a name and so a results folder. */
     KeptOptions(Path out, Lab lab, Consumer<String> notices) {
         this.out = out;
         this.notices = notices;
-        Path top = out.resolve("terms");
-        String firstLab = Files.exists(top.resolve(LAB_FILE))
-                ? TextFile.read(top.resolve(LAB_FILE)).strip()
-                : lab.id();
-        this.folder = firstLab.equals(lab.id()) ? top : top.resolve(lab.id());
-        filesToWrite.put(LAB_FILE, line(lab.id()));
-        if (!folder.equals(top)) {
-            warn(out + " was first used for the lab " + firstLab + ". Its options do not apply to " + lab
+        this.folder = OptionsFolder.of(out, lab.id());
+        put(OptionsFolder.LAB, lab.id());
+        if (!folder.firstLab().equals(lab.id())) {
+            warn(out + " was first used for the lab " + folder.firstLab() + ". Its options do not apply to " + lab
                     + ", and its reports and marks are replaced. Give each lab its own folder with --out");
         }
-        this.lastRun = new LastRun(lab, this);
-        text(MATCHED_NAMES).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
+        this.lastRun = new LastRun(out, lab);
+        text(OptionsFolder.MATCHED_NAMES).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
     }
 
     UnknownNamePolicy unknownNames() {
@@ -100,24 +89,19 @@ final class KeptOptions {
         return lastRun;
     }
 
-    /** Treats a value as kept, though the folder has no file for it yet. */
-    void inherit(String option, String value) {
-        inherited.put(option + ".txt", value);
-    }
-
     /** @throws UsageError if no folder keeps such an option */
     void forget(String option) {
         if (!NAMES.contains(option)) {
             throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
         }
         String stem = option.equals("hidden-seed") ? "seed" : option;
-        inherited.remove(stem + ".txt");
         filesToDrop.add(stem + ".txt");
-        TABLE_ENDINGS.forEach(ending -> filesToDrop.add(stem + ending));
+        OptionsFolder.TABLE_ENDINGS.forEach(ending -> filesToDrop.add(stem + ending));
     }
 
     private Optional<Path> keptFile(String name) {
-        return Optional.of(folder.resolve(name)).filter(file -> !filesToDrop.contains(name) && Files.exists(file));
+        return Optional.of(folder.path().resolve(name))
+                .filter(file -> !filesToDrop.contains(name) && Files.exists(file));
     }
 
     Path out() {
@@ -142,12 +126,12 @@ final class KeptOptions {
 
     /** The table that the option names, or else the kept one. An unreadable table is a {@link UsageError}. */
     Optional<Table> table(String option, Optional<Path> given, TableLayout layout) {
-        List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
+        List<String> names =
+                OptionsFolder.TABLE_ENDINGS.stream().map(option::concat).toList();
         Optional<Path> kept =
                 names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
         if (TABLES_NAMING_LEARNERS.contains(option) && (kept.isPresent() || given.isPresent())) {
             lastRun.names().forEach(unknownNames::addFitted);
-            kept.filter(any -> text(MATCHED_NAMES).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
         }
         if (given.isEmpty()) {
             kept.ifPresent(file -> announceReuse(option, file.toString()));
@@ -158,7 +142,7 @@ final class KeptOptions {
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfDroppedRows(kept.get(), table, layout);
         }
-        String ending = TABLE_ENDINGS.stream()
+        String ending = OptionsFolder.TABLE_ENDINGS.stream()
                 .filter(file.toString()::endsWith)
                 .findFirst()
                 .orElse(".csv");
@@ -169,15 +153,6 @@ final class KeptOptions {
         }
         filesToDrop.addAll(names);
         return Optional.of(table);
-    }
-
-    /** Accepts the table's names as known learners. Releases up to 1.4.0 did not save which names had matched. */
-    private void acceptNamesIn(Path kept, TableLayout layout) {
-        try {
-            unknownNames.addFitted(Table.read(kept, layout, warning -> {}));
-        } catch (UsageError e) {
-            tell("the names in " + kept + " are unknown to this run, because it cannot be read");
-        }
     }
 
     /** An instructor may think that a second table adds to the first. */
@@ -224,17 +199,11 @@ final class KeptOptions {
 
     /** The value that the folder had before this run. */
     Optional<String> text(String option) {
-        return keptFile(option + ".txt")
-                .map(file -> TextFile.read(file).strip())
-                .or(() -> Optional.ofNullable(inherited.get(option + ".txt")));
+        return keptFile(option + ".txt").map(file -> TextFile.read(file).strip());
     }
 
     void put(String option, Object value) {
-        filesToWrite.put(option + ".txt", line(value));
-    }
-
-    private static byte[] line(Object value) {
-        return (value + "\n").getBytes(StandardCharsets.UTF_8);
+        filesToWrite.put(option + ".txt", (value + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** The seed of this run. Of a hidden seed, only the fingerprint is kept. */
@@ -252,7 +221,7 @@ final class KeptOptions {
     }
 
     Path fileOf(String option) {
-        return folder.resolve(option + ".txt");
+        return folder.fileOf(option);
     }
 
     private void announceReuse(String option, String value) {
@@ -270,12 +239,12 @@ final class KeptOptions {
     /** Saves the options of this run. Call it when all of them are checked. */
     void save() {
         if (!unknownNames.fitted().isEmpty()) {
-            put(MATCHED_NAMES, String.join("\n", unknownNames.fitted()));
+            put(OptionsFolder.MATCHED_NAMES, String.join("\n", unknownNames.fitted()));
         }
-        inherited.forEach((name, value) -> filesToWrite.putIfAbsent(name, line(value)));
-        filesToWrite.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
+        filesToWrite.forEach(
+                (name, bytes) -> new OutputFolder(folder.path()).write(name, file -> Files.write(file, bytes)));
         filesToDrop.stream()
                 .filter(name -> !filesToWrite.containsKey(name))
-                .forEach(name -> new OutputFolder(folder).delete(name));
+                .forEach(name -> new OutputFolder(folder.path()).delete(name));
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.OutputFolder;
 import java.nio.file.Path;
@@ -17,6 +18,15 @@ class RegradeTest {
         assertThat(Regrade.changes(resultsKilling(2), resultsKilling(3)))
                 .containsExactly("ada: score 20.0, mutants killed: 2 -> score 30.0, mutants killed: 3\n");
         assertThat(Regrade.changes(resultsKilling(2), resultsKilling(2))).isEmpty();
+    }
+
+    @Test
+    void resultsOfANewerFormatAreRefused() {
+        Path newer = resultsKilling(3);
+        OutputFolder.writeFile(newer.resolve(ResultsFormat.FILE), "{\"format\": 13}");
+
+        assertThatThrownBy(() -> Regrade.changes(resultsKilling(2), newer))
+                .hasMessageContaining("has the results of a newer release");
     }
 
     private Path resultsKilling(int killed) {

@@ -77,7 +77,8 @@ class ChangedMarksTest {
         oldFolder("1.2.0");
         String table = desk.table("adjust", "name,points,reason,Final mark,Extension~Emmy,-10,style,16,");
 
-        assertThat(desk.run(90)).contains("If it had --adjust", "had --course", "add: -10.0 -> 0.0");
+        assertThat(desk.run(90))
+                .contains("If it had --adjust", "had --course", "80.0 passed -> 90.0 passed; before: \"style\"\n");
         assertThat(desk.run(90, table)).contains("\"Final mark\" stays a note", "-> 80.0 passed");
         assertThat(desk.run(90)).contains("stays a note", "last run: 0");
         assertThat(desk.run(90, "--forget=notes")).contains("-> 16.0 not passed");
@@ -103,7 +104,7 @@ class ChangedMarksTest {
         desk.write("out/grades.csv", "name,score,folder\nEmmy_7,90.0,Emmy_7");
         desk.write("out/reports/Emmy_7/report.json", "{\"kit\": \"1.0.0\", \"passed\": true}");
 
-        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; cause unknown: the kit's version changed");
+        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; score: 90.0 -> 85.0\n");
     }
 
     @Test

@@ -77,7 +77,7 @@ final class MarksDesk {
         StringBuilder screen = new StringBuilder();
         GradebookOptions given = CommandLine.populateCommand(new GradebookOptions(), options);
         GradebookOptions.Opened opened = given.open(
-                lab, work, folder.resolve("in"), given.terms(out(""), lab, screen::append), Optional.empty());
+                lab, work, folder.resolve("in"), given.terms(out(""), lab, work, screen::append), Optional.empty());
         opened.keep();
         Gradebook book = opened.gradebook();
         book.inputs().gradedBy(lab, seed, "process");

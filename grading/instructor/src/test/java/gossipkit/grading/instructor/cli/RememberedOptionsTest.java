@@ -6,6 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,6 @@ class RememberedOptionsTest {
             Map.entry("forget", "edits what the folder keeps"),
             Map.entry("lab", "the submissions tell it"),
             Map.entry("tests", "a folder of the other kind is refused"),
-            Map.entry("schema", "class.json tells it"),
             Map.entry("overwrite", "is consent to replace the marks of one roster"),
             Map.entry("isolation", "a file must not switch the sandbox off"),
             Map.entry("unsafe", "a file must not switch the sandbox off"),
@@ -41,7 +41,7 @@ class RememberedOptionsTest {
     @Test
     void eachOptionOfBatchIsRememberedOrDeclaredAsNot() {
         List<String> declared = new ArrayList<>(KeptOptions.NAMES);
-        declared.remove(KeptOptions.NOTES);
+        declared.remove(OptionsFolder.NOTES);
         declared.addAll(NOT_REMEMBERED.keySet());
         List<OptionSpec> options = Kit.commandLine(Equipment.ofKit())
                 .getSubcommands()

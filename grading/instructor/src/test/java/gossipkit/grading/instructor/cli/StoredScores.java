@@ -34,7 +34,8 @@ public final class StoredScores {
         StringBuilder screen = new StringBuilder();
         BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
         CourseOptions given = CommandLine.populateCommand(new CourseOptions(), options.toArray(String[]::new));
-        KeptOptions kept = given.terms(out, lab, notice -> screen.append(notice).append('\n'));
+        KeptOptions kept =
+                given.terms(out, lab, Work.CODE, notice -> screen.append(notice).append('\n'));
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = given.open(order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
             opened.keep();

@@ -1,0 +1,182 @@
+package gossipkit.grading.instructor.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.instructor.batch.BatchLock;
+import gossipkit.grading.instructor.batch.ResultsFormat;
+import gossipkit.grading.report.Schemas;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Results folders that other releases have written to, before or after this kit. */
+class ResultsFormatTest {
+
+    @TempDir
+    private Path folder;
+
+    private MarksDesk desk;
+
+    @BeforeEach
+    void open() {
+        desk = new MarksDesk(folder);
+    }
+
+    @Test
+    void aNewFolderHasItsFormatBeforeAnyOtherRecord() {
+        desk.write("out/terms/lab.txt.tmp/in-the-way", "");
+
+        assertThatThrownBy(() -> desk.run(60)).hasMessageContaining("cannot write to");
+
+        Schemas.assertValid(desk.out(ResultsFormat.FILE));
+    }
+
+    @Test
+    void aRefusedRunLeavesAFolderWithoutResultsAsItIs() {
+        desk.write("out/grades.csv", "my own list\nEmmy");
+
+        assertThatThrownBy(() -> desk.run(60, "--late-cost=-1")).hasMessageContaining("--late-cost must be");
+
+        assertThat(desk.out("").toFile().list()).containsOnly("grades.csv", "reports");
+    }
+
+    @Test
+    void aNewerFormatIsRefusedAndItsFolderStaysAsItIs() throws IOException {
+        desk.write("out/" + ResultsFormat.FILE, "{\"format\": 13, \"more\": true}");
+
+        assertThatThrownBy(() -> desk.run(60))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("newer release (format 13; this kit reads up to 12): use that release");
+        assertThat(dealHunt().ending(2)).contains("newer release");
+        assertThat(desk.out("").toFile().list()).containsOnly(ResultsFormat.FILE, "reports");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "{}", "{\"format\": \"12\"}", "{\"format\": 0}", "{\"for"})
+    void aDamagedFormatStopsTheRun(String text) {
+        desk.write("out/" + ResultsFormat.FILE, text);
+
+        assertThatThrownBy(() -> desk.run(60))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining(ResultsFormat.FILE + " is damaged");
+    }
+
+    @Test
+    void aHuntHasItsFormatOnceItIsDealt() throws IOException {
+        dealHunt().ending(0);
+
+        Schemas.assertValid(desk.out(ResultsFormat.FILE));
+    }
+
+    @Test
+    void noMigrationRunsBesideAnotherBatch() {
+        gradeWithRelease120("80.0", "8.00");
+        BatchLock other = new BatchLock(desk.out(""));
+
+        try (other) {
+            assertThatThrownBy(() -> desk.run(60)).hasMessageContaining("another batch is writing");
+        }
+
+        assertThat(desk.out("marks.json")).doesNotExist();
+    }
+
+    @Test
+    void theMarksThatAnOlderKitHasExportedSinceAreComparedAndReplaced() {
+        desk.run(60, moodle("", ""));
+        gradeWithRelease120("80.0", "8.00");
+
+        assertThat(desk.run(90, moodle("8.00", "old remark")))
+                .contains("Emmy: 80.0 passed -> 90.0 passed", "the upload changes Emmy: 8.00 -> 9.00");
+        assertThat(desk.out("moodle/marks.csv")).content().doesNotContain("old remark");
+    }
+
+    @Test
+    void thisKitsExportIsStillKnownIfThatOfAnOlderKitWasNotUploaded() {
+        desk.run(60, moodle("", ""));
+        gradeWithRelease120("80.0", "8.00");
+
+        assertThat(desk.run(90, moodle("6.00", "scored 60"))).contains("the upload changes Emmy: 6.00 -> 9.00");
+    }
+
+    @Test
+    void aMarkByHandStaysTheInstructorsAfterAnOlderKitHasAgreed() {
+        desk.run(80, moodle("8.00", ""));
+        gradeWithRelease120("80.0", "8.00");
+
+        assertThat(desk.run(90, moodle("8.00", ""))).contains("not written for Emmy");
+    }
+
+    @Test
+    void aFolderThatWasOnlyMigratedFollowsTheNextRunOfItsOldKit() {
+        gradeWithRelease120("70.0", "7.00");
+        assertThatThrownBy(() -> desk.run(60, "--late-cost=-1")).hasMessageContaining("--late-cost must be");
+        assertThat(desk.out(ResultsFormat.FILE)).exists();
+        gradeWithRelease120("80.0", "8.00");
+
+        assertThat(desk.run(90, moodle("8.00", "old remark")))
+                .contains("Emmy: 80.0 passed -> 90.0 passed", "the upload changes Emmy: 8.00 -> 9.00");
+    }
+
+    @Test
+    void theRecordsOfAnOldFolderAreForItsOwnLab() {
+        gradeWithRelease120("80.0", "8.00");
+        desk.lab("sets");
+
+        assertThat(desk.run(90, moodle("8.00", "old remark")))
+                .contains("first used for the lab versions", "already has 8.00, the mark for versions")
+                .doesNotContain("differ from the last run");
+    }
+
+    @Test
+    void aHiddenSeedAndAnonymityAreKeptUntilTheyAreDropped() {
+        gradeWithRelease120("80.0", "8.00");
+        desk.write("out/class.json", "{\"kit\": \"1.2.0\", \"schema\": 1, \"seed\": null, \"anonymous\": true}");
+        assertThatThrownBy(() -> desk.run(60, "--late-cost=-1")).hasMessageContaining("--late-cost must be");
+        assertThat(desk.out("terms/seed.txt")).hasContent("hidden");
+        assertThat(desk.out("terms/anonymous.txt")).hasContent("true");
+
+        desk.run(80, "--forget=hidden-seed,anonymous");
+
+        assertThat(desk.out("terms").toFile().list()).containsOnly("lab.txt", "notes.txt");
+    }
+
+    @Test
+    void aDeletedRecordOfExportsGivesWayToTheLastExport() throws IOException {
+        desk.run(60, desk.table("roster", "Name,Lab 1,Room~Emmy,,A"), "--column=Lab 1");
+        Files.delete(desk.out("exports.json"));
+
+        assertThat(desk.run(90, desk.table("roster", "Name,Lab 1,Room~Emmy,60.0,A")))
+                .contains("the upload changes Emmy: 60.0 -> 90.0");
+    }
+
+    /** That release replaces the tables, and knows no record. */
+    private void gradeWithRelease120(String mark, String cell) {
+        desk.write("out/class.json", "{\"kit\": \"1.2.0\", \"exercise\": \"versions\", \"seed\": 1}");
+        desk.write(
+                "out/final.csv",
+                "learner,submission,score,final,passed,remark\nEmmy,Emmy_7,%s,%s,true,old remark"
+                        .formatted(mark, mark));
+        desk.write(
+                "out/gradebook.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,Emmy," + cell + ",10.00");
+    }
+
+    private String moodle(String cell, String comment) {
+        return desk.table(
+                "roster",
+                "Identifier|Full name|Grade|Maximum grade|Feedback comments~Participant 7|Emmy|%s|10.00|%s"
+                        .formatted(cell, comment));
+    }
+
+    private KitRun dealHunt() throws IOException {
+        Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
+        return KitRun.of("hunt", desk.out(""), "--lab=sets", desk.table("roster", "Name~Emmy"), "--hidden-seed", seed);
+    }
+}
