@@ -2,7 +2,8 @@ package gossipkit.grading.gradebook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
@@ -21,9 +22,8 @@ public final class ExportRecord {
 
     public static final String FILE = "exports.json";
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .build();
+    private static final ObjectReader READER =
+            Json.MAPPER.readerFor(Content.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     /**
      * One exported mark. It may never have been uploaded.
@@ -59,7 +59,7 @@ public final class ExportRecord {
         }
         String damaged = " is damaged: restore it, or delete it. The kit then knows only its last export";
         try {
-            Content content = JSON.readValue(TextFile.read(file), Content.class);
+            Content content = READER.readValue(TextFile.read(file));
             if (content == null || content.exports.contains(null)) {
                 throw new UsageError(file + damaged);
             }
@@ -88,7 +88,7 @@ public final class ExportRecord {
     /** Replaces the file in one step, so a batch that is killed leaves it whole. */
     public void write(OutputFolder out) {
         if (!byCell.isEmpty()) {
-            out.write(FILE, JsonText.of(JSON.valueToTree(new Content(all()))));
+            out.write(FILE, JsonText.of(Json.MAPPER.valueToTree(new Content(all()))));
         }
     }
 }

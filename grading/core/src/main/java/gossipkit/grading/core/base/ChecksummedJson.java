@@ -28,9 +28,9 @@ public final class ChecksummedJson {
             return Optional.empty();
         }
         try {
-            JsonNode result = WireText.read("{" + fields, JsonNode.class);
+            JsonNode result = Json.MAPPER.readTree("{" + fields);
             addDefaults(result);
-            return Optional.of(WireText.read(result.toString(), kind));
+            return Optional.of(WireText.read(result, kind));
         } catch (JsonProcessingException anotherFormat) {
             return Optional.empty();
         }

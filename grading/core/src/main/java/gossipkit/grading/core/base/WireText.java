@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 
@@ -34,5 +35,10 @@ public final class WireText {
     /** The other way round. */
     public static <T> T read(String line, Class<T> kind) throws JsonProcessingException {
         return MAPPER.readValue(line, kind);
+    }
+
+    /** Reads a line that is parsed already. */
+    public static <T> T read(JsonNode tree, Class<T> kind) throws JsonProcessingException {
+        return MAPPER.treeToValue(tree, kind);
     }
 }

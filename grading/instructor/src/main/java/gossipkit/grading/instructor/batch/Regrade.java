@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -105,7 +105,7 @@ public final class Regrade {
                 Files.exists(reports.resolve("tests.json")) && Files.notExists(reports.resolve("report.json"));
         Path file = reports.resolve(onlyTests ? "tests.json" : "report.json");
         try {
-            return new JsonMapper().readTree(TextFile.read(file));
+            return Json.MAPPER.readTree(TextFile.read(file));
         } catch (JsonProcessingException e) {
             throw new UsageError(file + " is damaged: run that batch again");
         }

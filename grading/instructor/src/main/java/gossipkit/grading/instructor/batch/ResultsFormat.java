@@ -3,11 +3,11 @@ package gossipkit.grading.instructor.batch;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.base.WireText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -48,7 +48,7 @@ public final class ResultsFormat {
     private static int numberIn(Path file) {
         String damaged = file + " is damaged: restore it, or delete it if no newer release has used the folder";
         try {
-            JsonNode format = WireText.read(TextFile.read(file), JsonNode.class).path("format");
+            JsonNode format = Json.MAPPER.readTree(TextFile.read(file)).path("format");
             if (!format.isInt() || format.intValue() < CURRENT) {
                 throw new UsageError(damaged);
             }

@@ -2,9 +2,9 @@ package gossipkit.grading.instructor.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.Gradebook;
@@ -162,7 +162,7 @@ final class LastTables {
 
     private JsonNode json(String file) {
         try {
-            return WireText.read(TextFile.contentOf(out.resolve(file)), JsonNode.class);
+            return Json.MAPPER.readTree(TextFile.contentOf(out.resolve(file)));
         } catch (IOException | InvalidPathException missingOrDamaged) {
             // Reports only add detail to the tables, and the batch is about to replace them.
             return MissingNode.getInstance();

@@ -35,6 +35,6 @@ record HistoryEntry(String json, Snapshot report) {
                     .count();
             filledIn.putObject("written").put("killed", killed).put("of", mutants.size());
         }
-        return Optional.of(new HistoryEntry(stored.toString(), WireText.read(filledIn.toString(), Snapshot.class)));
+        return Optional.of(new HistoryEntry(stored.toString(), WireText.read(filledIn, Snapshot.class)));
     }
 }
