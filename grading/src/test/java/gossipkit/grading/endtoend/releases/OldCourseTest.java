@@ -62,6 +62,15 @@ class OldCourseTest {
         aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release.latest());
     }
 
+    /** The course gives three hints, which both JVMs of {@code verify} must show. */
+    @Test
+    @Tag("weekly")
+    void theCourseOfTheLatestReleaseVerifies() throws Exception {
+        unpack(Release.latest(), "imported.zip");
+
+        assertThat(instructor.kit(0, "verify --seeds 1" + TILL)).contains("a second JVM writes the same bytes: equal");
+    }
+
     @Test
     void tokensOfTheLatestReleaseStillShowTheBugs() throws Exception {
         itsTokensStillShowTheBugs(Release.latest());

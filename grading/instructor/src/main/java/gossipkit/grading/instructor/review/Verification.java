@@ -263,7 +263,8 @@ public final class Verification {
                 ? Optional.empty()
                 : Ungradable.orFault(subject::sources).selection();
         GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
-        return ReportFiles.of(here, subject.argument(), 1).entrySet().stream()
+        int hints = Labs.of(lab.id()).terms().hints().orElse(1);
+        return ReportFiles.of(here, subject.argument(), hints).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();
