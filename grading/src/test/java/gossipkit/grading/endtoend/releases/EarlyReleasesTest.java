@@ -35,7 +35,8 @@ class EarlyReleasesTest {
         instructor.git("clone --branch main handout.bundle handout");
         instructor.git("clone --branch main handout.bundle ada");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
-        OutputFolder code = new OutputFolder(learner.path().resolve("exercise/src/main/java/gossipkit/exercise/" + lab));
+        OutputFolder code =
+                new OutputFolder(learner.path().resolve("exercise/src/main/java/gossipkit/exercise/" + lab));
         new Subjects(Checkout.KIT)
                 .find("solution:" + lab)
                 .base()

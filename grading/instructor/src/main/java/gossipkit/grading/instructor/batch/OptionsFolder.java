@@ -13,6 +13,8 @@ import java.util.List;
  */
 public record OptionsFolder(Path path, String firstLab) {
 
+    public static final String NAME = "terms";
+
     /** Names the lab that the options are for. */
     public static final String LAB = "lab";
 
@@ -25,7 +27,7 @@ public record OptionsFolder(Path path, String firstLab) {
     public static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
     public static OptionsFolder of(Path out, String lab) {
-        OptionsFolder top = new OptionsFolder(out.resolve("terms"), lab);
+        OptionsFolder top = new OptionsFolder(out.resolve(NAME), lab);
         String firstLab = top.has(LAB) ? TextFile.read(top.fileOf(LAB)).strip() : lab;
         return firstLab.equals(lab) ? top : new OptionsFolder(top.path.resolve(lab), firstLab);
     }

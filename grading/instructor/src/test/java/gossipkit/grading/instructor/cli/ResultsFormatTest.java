@@ -9,6 +9,8 @@ import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.report.Schemas;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,6 +157,18 @@ class ResultsFormatTest {
 
         assertThat(desk.run(90, desk.table("roster", "Name,Lab 1,Room~Emmy,60.0,A")))
                 .contains("the upload changes Emmy: 60.0 -> 90.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void aTableThatWasKeptWithoutAByteOrderMarkStillCounts(Charset charset) throws IOException {
+        desk.run(60, desk.table("adjust", "name,points,reason~Emmy,5,oral"));
+        Files.writeString(desk.out("terms/adjust.csv"), "name,points,reason\nEmmy,5,mündlich\n", charset);
+        Files.delete(desk.out(ResultsFormat.FILE));
+
+        desk.run(60);
+
+        assertThat(desk.out("final.csv")).content(StandardCharsets.UTF_8).contains("65.0", "mündlich");
     }
 
     /** That release replaces the tables, and knows no record. */
