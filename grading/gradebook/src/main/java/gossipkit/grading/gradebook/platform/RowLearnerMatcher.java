@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 public final class RowLearnerMatcher {
 
     private final Roster roster;
+    private final Table table;
     private final PersonColumns columns;
     private final int groupColumn;
     private final Function<String, Optional<NameMatch>> submissions;
@@ -21,6 +23,7 @@ public final class RowLearnerMatcher {
     /** @param submissions gives the authors if a text is the name of a submission */
     public RowLearnerMatcher(Roster roster, Table table, Function<String, Optional<NameMatch>> submissions) {
         this.roster = roster;
+        this.table = table;
         this.columns = new PersonColumns(table);
         this.groupColumn = table.indexOf(PersonColumns.GROUP);
         this.submissions = submissions;
@@ -45,6 +48,7 @@ public final class RowLearnerMatcher {
             name.ifPresent(unknown::addFitted);
             return false;
         }
+        requireSureLetters(row, name.get());
         unknown.correctionOf(name.get(), roster).ifPresent(meant -> {
             throw wrong(
                     row,
@@ -54,6 +58,19 @@ public final class RowLearnerMatcher {
         String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
         unknown.warn(wrong(row, cause + validNamesAdvice()).getMessage());
         return true;
+    }
+
+    /** A wrong guess of a code page makes a name unknown, and ignoring its line would give a wrong mark. */
+    private void requireSureLetters(InputRow row, String name) {
+        Optional<Table> guessed = Stream.concat(Stream.of(table), roster.format().map(RosterFormat::table).stream())
+                .filter(Table::isEncodingGuessed)
+                .findFirst();
+        if (guessed.isPresent() && !StandardCharsets.US_ASCII.newEncoder().canEncode(name)) {
+            throw wrong(
+                    row,
+                    "is nobody in this cohort, perhaps because " + guessed.get().source()
+                            + " is not UTF-8: save it as \"CSV UTF-8\", or write the learner's id");
+        }
     }
 
     /** What the row calls its learner or team: the name, or else an id, or else the group. */

@@ -72,9 +72,13 @@ public final class Table {
         return header.grid().source();
     }
 
+    public boolean isEncodingGuessed() {
+        return header.grid().isEncodingGuessed();
+    }
+
     /** Whether the column has letters that depend on a guess of the file's code page. */
     public boolean hasGuessedLetters(int column) {
-        return header.grid().isEncodingGuessed()
+        return isEncodingGuessed()
                 && rows.stream()
                         .anyMatch(row -> !StandardCharsets.US_ASCII.newEncoder().canEncode(row.cell(column)));
     }

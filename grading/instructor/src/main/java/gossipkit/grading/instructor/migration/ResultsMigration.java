@@ -5,7 +5,6 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.ExportRecord;
@@ -21,7 +20,6 @@ import gossipkit.grading.gradebook.table.TableLayout;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import gossipkit.grading.instructor.batch.ResultsFormat;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * Brings a results folder to today's format. Formats 1 to 11 have no number in the folder, and differ in their records:
@@ -43,8 +40,6 @@ public final class ResultsMigration {
 
     /** The columns of --adjust that 1.2.0 ignored, so that its users' tables may have notes there. */
     private static final List<String> IGNORED_COLUMNS = List.of("mark", "days", "until");
-
-    private static final int TABLE_BYTES_MAX = 20_000_000;
 
     private final Path out;
     private final Lab lab;
@@ -110,7 +105,7 @@ public final class ResultsMigration {
             recoverLastRun(stored);
         }
         if (Files.notExists(out.resolve(ResultsFormat.FILE))) {
-            CourseFolder.files(out.resolve(OptionsFolder.NAME)).forEach(ResultsMigration::addByteOrderMark);
+            KeptTables.convert(out);
         }
         recoverMatchedNames();
         if (Files.exists(out.resolve(Gradebook.IMPORT))
@@ -155,16 +150,6 @@ public final class ResultsMigration {
             }
         }
         keep(options, OptionsFolder.LAB, List.of(tables.lab()));
-    }
-
-    /** Up to 1.9.0, a kept table could be in UTF-16 without a mark. Its first character is ASCII. */
-    private static void addByteOrderMark(Path table) {
-        byte[] bytes = TextFile.bytes(table, TABLE_BYTES_MAX, "is larger than any table that the kit keeps");
-        if (TextFile.isUnmarkedUtf16(TextFile.decode(bytes))) {
-            byte[] mark = "\ufeff".getBytes(bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
-            new OutputFolder(table.getParent())
-                    .write(table.getFileName().toString(), file -> Files.write(file, ArrayUtils.addAll(mark, bytes)));
-        }
     }
 
     /** The last run has accepted the kept tables, so none of their names is a typo. */

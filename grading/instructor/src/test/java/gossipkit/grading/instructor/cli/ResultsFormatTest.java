@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results folders that other releases have written to, before or after this kit. */
@@ -160,15 +161,31 @@ class ResultsFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void aTableThatWasKeptWithoutAByteOrderMarkStillCounts(Charset charset) throws IOException {
-        desk.run(60, desk.table("adjust", "name,points,reason~Emmy,5,oral"));
-        Files.writeString(desk.out("terms/adjust.csv"), "name,points,reason\nEmmy,5,mündlich\n", charset);
+    @CsvSource({"UTF-16LE, Zoë Weiß", "UTF-16BE, Zoë Weiß", "windows-1250, Łukasz Wałęsa", "windows-1251, Олег Кузнецов"
+    })
+    void aKeptTableKeepsTheLettersThatItsReleaseRead(Charset charset, String name) throws IOException {
+        String roster = desk.table("roster", "Name,ID~Emmy,7~" + name + ",8");
+        String adjust = "name,mark,reason\n" + name + ",65,oral\n";
+        desk.run(60, roster, desk.table("adjust", adjust));
+        Files.writeString(desk.out("terms/adjust.csv"), adjust, charset);
         Files.delete(desk.out(ResultsFormat.FILE));
 
-        desk.run(60);
+        desk.run(60, roster);
 
-        assertThat(desk.out("final.csv")).content(StandardCharsets.UTF_8).contains("65.0", "mündlich");
+        assertThat(desk.out("terms/adjust.csv")).content(StandardCharsets.UTF_8).isEqualTo(adjust);
+        assertThat(desk.out("final.csv")).content().contains("65.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"roster", "adjust"})
+    void aNameThatAGuessedCodePageMakesUnknownStopsTheRun(String guessed) throws IOException {
+        String roster = desk.table("roster", "Name,ID~Emmy,7~Олег Кузнецов,8");
+        String adjust = desk.table("adjust", "name,points,reason~Олег Кузнецов,-30,copied");
+        Path file = folder.resolve(guessed + ".csv");
+        Files.writeString(file, Files.readString(file), Charset.forName("KOI8-R"));
+
+        assertThatThrownBy(() -> desk.run(60, roster, adjust))
+                .hasMessageContaining("is nobody in this cohort, perhaps because " + file + " is not UTF-8");
     }
 
     /** That release replaces the tables, and knows no record. */
