@@ -132,13 +132,21 @@ final class EarlierLab {
                 : new TreeMap<>();
     }
 
-    /** The existing starter, if replacing it would lose the teacher's work. A hash in lab.yaml reveals edits. */
-    Optional<ImportedStarter> starterInsteadOf(ImportedStarter proposed) throws IOException {
+    /**
+     * The existing starter, if replacing it would lose the teacher's work. A hash in lab.yaml reveals edits. A starter
+     * without a hash fits only the lab's own copy of the project, whose packages may not be those of the original.
+     *
+     * @param project the folder that the update reads
+     */
+    Optional<ImportedStarter> starterInsteadOf(ImportedStarter proposed, Path project) throws IOException {
         SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
                 ? CodeSources.contents(
                         root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey)
                 : files("starter");
         List<String> storedHashes = imported.texts("starterHash");
+        if (storedHashes.isEmpty() && !(exists() && project.startsWith(root.toRealPath()))) {
+            return Optional.empty();
+        }
         Predicate<Origin> isUnedited = origin -> storedHashes.contains(new ImportedStarter(present, origin).hash());
         boolean keepsExisting = storedHashes.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED
                 || switch (proposed.origin()) {

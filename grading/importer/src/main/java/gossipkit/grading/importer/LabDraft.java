@@ -35,7 +35,7 @@ final class LabDraft {
         publication = new PublishedFiles(roles, yaml.roles(), options);
         yaml.imported().put("published", publication.published(earlier));
         starter = exercise.folder().starterFiles().isNamed() ? publication.starter() : ImportedStarter.of(roles, tasks);
-        keptStarter = earlier.starterInsteadOf(starter);
+        keptStarter = earlier.starterInsteadOf(starter, exercise.folder().root());
         if (keptStarter.isEmpty()) {
             yaml.imported().put("starterHash", starter.hash());
         }

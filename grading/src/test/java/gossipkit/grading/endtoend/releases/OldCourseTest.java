@@ -276,6 +276,7 @@ class OldCourseTest {
             }
         }
         instructor.kit(0, "lab import till till --update --course course");
+        assertThat(old.resolve("starter")).isDirectoryRecursivelyContaining("glob:**/shop/Basket.java");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
 
         instructor.kit(0, "handout ada --update --course course");

@@ -34,8 +34,8 @@ public record CourseMigration(CourseFolder course, Consumer<String> notices) {
 
     private static final String REWRITTEN = """
             the lab %s was imported by release 1.2.0 or 1.3.0, and now has today's form. The old lab is in %s
-              Marks can change: tests must now compile with the submission's own signatures, assert is on, and learners' \
-            tests earn points only for mutants that a hidden test kills and no visible test does.
+              Marks can change: tests must now compile with the submission's own signatures, and assert is on.
+              To grade learners' own tests, the lab needs hidden tests, and new mutants from kit lab import --update.
               Before you regrade, grade into a copy of your results, and list the changes with kit compare""";
 
     /** @throws UsageError if the course cannot be written, or a lab that must be rewritten has a mistake */
