@@ -28,7 +28,6 @@ import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.report.platform.Annotations;
 import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
-import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
@@ -178,9 +177,7 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
-        Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
-        ReportFiles.ofUpload(report, subject.localArgument(), hintSteps, omissions)
-                .forEach(folder::write);
+        ReportFiles.ofGrade(report, subject.localArgument(), hintSteps).forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
             List<String> sources = report.files().stream()

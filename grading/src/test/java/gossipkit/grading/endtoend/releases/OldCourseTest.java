@@ -62,7 +62,7 @@ class OldCourseTest {
         aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release.latest());
     }
 
-    /** The course gives three hints, which both JVMs of {@code verify} must show. */
+    /** The course has three hints and a late policy, which both JVMs of {@code verify} must show. */
     @Test
     @Tag("weekly")
     void theCourseOfTheLatestReleaseVerifies() throws Exception {
@@ -276,7 +276,7 @@ class OldCourseTest {
             }
         }
         instructor.kit(0, "lab import till till --update --course course");
-        assertThat(old.resolve("starter")).isDirectoryRecursivelyContaining("glob:**/shop/Basket.java");
+        assertThat(old.resolve("starter/Basket.java")).content().contains("package shop;");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
 
         instructor.kit(0, "handout ada --update --course course");

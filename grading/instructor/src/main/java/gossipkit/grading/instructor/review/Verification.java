@@ -264,7 +264,7 @@ public final class Verification {
                 : Ungradable.orFault(subject::sources).selection();
         GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
         int hints = Labs.of(lab.id()).terms().hints().orElse(1);
-        return ReportFiles.of(here, subject.argument(), hints).entrySet().stream()
+        return ReportFiles.ofGrade(here, subject.argument(), hints).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();

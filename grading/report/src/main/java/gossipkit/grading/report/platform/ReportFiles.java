@@ -46,6 +46,12 @@ public final class ReportFiles {
         return Collections.unmodifiableMap(files);
     }
 
+    /** The files of {@code kit grade}, which say what the course's final mark counts beside this score. */
+    public static Map<String, String> ofGrade(GradeReport report, String subject, int hintSteps) {
+        Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
+        return ofUpload(report, subject, hintSteps, omissions);
+    }
+
     /** The files of {@link GradeReport#forUpload}. Programs read the verdict in JSON and XML, so these keep the original. */
     public static Map<String, String> ofUpload(GradeReport report, String subject, int hintSteps, Feedback feedback) {
         Map<String, String> files = new LinkedHashMap<>(of(report.forUpload(), subject, hintSteps, feedback));
