@@ -8,7 +8,7 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.gradebook.handin.Notice;
-import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.report.marking.Score;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

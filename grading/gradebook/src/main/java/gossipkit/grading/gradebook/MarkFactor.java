@@ -2,12 +2,12 @@ package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.LearnerTerms;
-import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
-import gossipkit.grading.gradebook.marking.Mark;
-import gossipkit.grading.gradebook.marking.MarkingScheme;
-import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
-import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.report.marking.LearnerTerms;
+import gossipkit.grading.report.marking.LearnerTerms.Correction;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.Map;

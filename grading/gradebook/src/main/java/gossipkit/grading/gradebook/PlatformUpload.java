@@ -1,10 +1,10 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.CanvasExport;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MoodleWorksheet;
+import gossipkit.grading.report.marking.Mark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
-import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.report.marking.Mark;
 import java.util.Map;
 
 /**

@@ -1,9 +1,9 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.gradebook.ExportRecord.Export;
-import gossipkit.grading.gradebook.marking.Mark;
 import gossipkit.grading.gradebook.platform.CommentHtml;
 import gossipkit.grading.gradebook.platform.MarkColumn;
+import gossipkit.grading.report.marking.Mark;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

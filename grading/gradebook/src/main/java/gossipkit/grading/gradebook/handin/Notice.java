@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.handin;
 
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.LearnerTerms;
 import gossipkit.grading.gradebook.platform.SubmissionStatus;
+import gossipkit.grading.report.marking.LearnerTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

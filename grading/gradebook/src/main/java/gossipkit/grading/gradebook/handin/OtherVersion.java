@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.handin;
 
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.marking.LearnerTerms;
-import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.report.marking.LearnerTerms;
+import gossipkit.grading.report.marking.Mark;
 import java.util.Optional;
 
 /**

@@ -1,2 +1,2 @@
-/** Computes a final mark from scores, lateness and the instructor's adjustments. */
+/** Reads the instructor's adjustments of marks, and late days. */
 package gossipkit.grading.gradebook.marking;

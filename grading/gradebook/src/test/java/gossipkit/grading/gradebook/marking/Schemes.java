@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook.marking;
 
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.report.marking.MarkingScheme;
 import java.util.Map;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.report.marking.Score;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

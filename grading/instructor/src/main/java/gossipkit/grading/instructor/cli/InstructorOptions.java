@@ -5,12 +5,12 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.gradebook.marking.Mark;
-import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.report.CourseMarking;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

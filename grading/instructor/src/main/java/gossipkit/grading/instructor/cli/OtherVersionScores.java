@@ -5,12 +5,12 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
-import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import java.util.Optional;
 
 /**

@@ -16,9 +16,9 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.core.submission.UngradedCode;
-import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.cohort.AlikeSources;
 import gossipkit.grading.instructor.cohort.Fingerprinting;
+import gossipkit.grading.report.marking.Score;
 import java.util.List;
 import java.util.Optional;
 

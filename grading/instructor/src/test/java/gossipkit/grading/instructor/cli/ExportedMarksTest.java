@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.MarkingScheme;
-import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.marking.Score;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.MarkingScheme;
-import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.batch.Regrade;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.marking.Score;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

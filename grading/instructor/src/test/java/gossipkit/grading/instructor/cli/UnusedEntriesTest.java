@@ -3,8 +3,8 @@ package gossipkit.grading.instructor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
-import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

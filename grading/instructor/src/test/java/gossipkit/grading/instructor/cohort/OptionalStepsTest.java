@@ -3,10 +3,10 @@ package gossipkit.grading.instructor.cohort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.report.marking.MarkingScheme;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

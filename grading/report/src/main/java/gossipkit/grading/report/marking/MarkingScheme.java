@@ -1,12 +1,11 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.marking;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
-import gossipkit.grading.gradebook.platform.PlatformDate;
+import gossipkit.grading.report.marking.LearnerTerms.Correction;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -45,7 +44,7 @@ public record MarkingScheme(
         }
 
         /** The work that gives a part its score; empty for a part that the instructor marks by hand. */
-        static Optional<Work> ofPart(String part) {
+        public static Optional<Work> ofPart(String part) {
             return Stream.of(CODE, TESTS)
                     .filter(work -> work.name().equalsIgnoreCase(part))
                     .findFirst();
@@ -171,7 +170,7 @@ public record MarkingScheme(
             }
             return Points.ZERO;
         }
-        terms.handInTime.ifPresent(time -> account.add("hand-in time: " + PlatformDate.text(time)));
+        terms.handInTime.ifPresent(time -> account.add("hand-in time: " + time.toLocalDate() + " " + time.toLocalTime()));
         BigDecimal days = terms.lateDays.orElseThrow();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);

@@ -1,10 +1,13 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
-import gossipkit.grading.report.platform.MarkCoverage;
+import gossipkit.grading.report.marking.LearnerTerms;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import gossipkit.grading.report.text.Feedback;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;

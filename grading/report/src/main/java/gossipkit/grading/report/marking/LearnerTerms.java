@@ -1,4 +1,4 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.marking;
 
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One learner's corrections, late days and extension. {@link Adjustments} fills them in before grading starts. */
+/** One learner's corrections, late days and extension. The instructor's tables fill them in before grading starts. */
 public final class LearnerTerms {
 
     /** Points, with the reason that the learner reads. */
@@ -48,7 +48,7 @@ public final class LearnerTerms {
     public Optional<Deadline> extension = Optional.empty();
 
     /** Why the instructor has set the late days or the extension; may be empty. */
-    String lateReason = "";
+    public String lateReason = "";
 
     public boolean isLate() {
         return lateDays.filter(days -> days.signum() > 0).isPresent();

@@ -1,12 +1,12 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
-import gossipkit.grading.report.platform.MarkCoverage;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import gossipkit.grading.report.text.Feedback;
 import java.math.BigDecimal;
 import java.time.Duration;

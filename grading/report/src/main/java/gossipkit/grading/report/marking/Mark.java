@@ -1,4 +1,4 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.marking;
 
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.Feedback;

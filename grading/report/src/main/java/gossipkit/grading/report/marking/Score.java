@@ -1,4 +1,4 @@
-package gossipkit.grading.gradebook.marking;
+package gossipkit.grading.report.marking;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;

@@ -1,0 +1,2 @@
+/** Computes a final mark from scores, lateness and the instructor's adjustments. */
+package gossipkit.grading.report.marking;
