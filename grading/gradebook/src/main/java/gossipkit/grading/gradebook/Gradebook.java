@@ -8,13 +8,14 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.handin.HandInReceipt;
 import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
-import gossipkit.grading.gradebook.handin.OtherVersion;
 import gossipkit.grading.gradebook.handin.SubmissionAuthors;
 import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.EnteredScores;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RowLearnerMatcher;
+import gossipkit.grading.gradebook.versions.VersionChooser;
 import gossipkit.grading.report.marking.LearnerTerms;
 import gossipkit.grading.report.marking.Mark;
 import gossipkit.grading.report.marking.MarkingScheme;
@@ -53,9 +54,9 @@ public final class Gradebook {
     private final Adjustments adjustments;
     private final SubmissionAuthors attribution;
     private final HandInTracker handIns;
+    private final EnteredScores scores;
+    private final VersionChooser versions;
     private final ScoreInputs inputs = new ScoreInputs();
-    private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
-    private final Map<String, String> withheld = new ConcurrentHashMap<>();
     private final Map<Map.Entry<String, Work>, List<LostPoints>> losses = new ConcurrentHashMap<>();
     private final Set<Notice> cohortNotices = new CopyOnWriteArraySet<>();
 
@@ -91,12 +92,24 @@ public final class Gradebook {
         this.attribution = new SubmissionAuthors(roster, submissions, download);
         this.adjustments = new Adjustments(table -> new RowLearnerMatcher(roster, table, attribution::matchOf));
         this.handIns = new HandInTracker(roster, attribution, adjustments, scheme.late());
+        this.scores = new EnteredScores(scheme);
+        this.versions = new VersionChooser(attribution, adjustments, handIns, scores);
         download.names().forEach((submission, names) -> handIns.add(submission, HandInReceipt.of(names)));
     }
 
     /** When and how the submissions were handed in. */
     public HandInTracker handIns() {
         return handIns;
+    }
+
+    /** Which commit of each git clone counts. */
+    public VersionChooser versions() {
+        return versions;
+    }
+
+    /** The commits that notices compare with those that count. Ask once the submissions have their scores. */
+    public List<Submission> otherCode() {
+        return versions.otherCode(this::markOf);
     }
 
     /** Hides the learners' names and ids, and the names of those submissions. */
@@ -128,7 +141,7 @@ public final class Gradebook {
     public Feedback accountOf(String submission) {
         List<Feedback> different = authorsOf(submission).stream()
                 .map(this::resultOf)
-                .filter(result -> isScored(submission) || result.mark().isPresent())
+                .filter(result -> scores.isScored(submission) || result.mark().isPresent())
                 .map(LearnerResult::account)
                 .distinct()
                 .toList();
@@ -141,7 +154,7 @@ public final class Gradebook {
 
     /** Enters a score of a submission, from any thread. */
     public void enter(String submission, Work work, Score score) {
-        scores.put(Map.entry(submission, work), score);
+        scores.enter(submission, work, score);
     }
 
     /** Notes what a score may have lost for other reasons than wrong answers, from any thread. */
@@ -156,7 +169,7 @@ public final class Gradebook {
 
     /** Notes why a submission has no score, from any thread. */
     public void withhold(String submission, String reason) {
-        withheld.put(submission, reason);
+        scores.withhold(submission, reason);
     }
 
     /** The submissions that fit nobody, and then the learners whose mark is not written. */
@@ -175,9 +188,13 @@ public final class Gradebook {
         return MarkSheet.of(roster, results, problems(), notices(results), upload);
     }
 
+    private Stream<Notice> cohortNotices() {
+        return Stream.concat(handIns.cohortNotice().stream(), cohortNotices.stream());
+    }
+
     private List<ListedNotice> notices(List<LearnerResult> results) {
         List<ListedNotice> all = new ArrayList<>();
-        cohortNotices.forEach(notice -> all.add(ListedNotice.ofCohort(notice)));
+        cohortNotices().forEach(notice -> all.add(ListedNotice.ofCohort(notice)));
         strangers().forEach(stranger -> all.add(ListedNotice.ofUnmatched(stranger)));
         results.forEach(
                 result -> all.addAll(result.listed(roster, scheme.passMark(), adjustments.of(result.learner()))));
@@ -193,7 +210,7 @@ public final class Gradebook {
     private RecordedMark recorded(LearnerResult result) {
         Learner learner = result.learner();
         Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
-        Function<Work, Optional<Score>> own = work -> only.map(name -> scores.get(Map.entry(name, work)));
+        Function<Work, Optional<Score>> own = work -> enteredScoreOf(learner, work);
         return RecordedMark.of(
                 roster,
                 result,
@@ -203,8 +220,8 @@ public final class Gradebook {
 
     private List<Problem> strangers() {
         List<Problem> strangers = new ArrayList<>();
-        attribution.forEachDoubt((name, doubt) -> strangers.add(
-                new Problem(name, withheld.containsKey(name) ? doubt + "; also " + withheld.get(name) : doubt)));
+        attribution.forEachDoubt((name, doubt) -> strangers.add(new Problem(
+                name, doubt + scores.whyWithheld(name).map("; also "::concat).orElse(""))));
         return strangers;
     }
 
@@ -217,19 +234,8 @@ public final class Gradebook {
         List<Submission> own = attribution.submissionsOf(learner);
         List<Notice> notices = new ArrayList<>(handIns.noticesOf(learner));
         Optional<Mark> given = markOf(learner);
-        Optional<Mark> graded = gradedMarkOf(learner);
-        Optional<OtherVersion> counted = betterVersionOf(learner);
-        for (OtherVersion other : handIns.otherVersionsOf(learner)) {
-            if (counted.equals(Optional.of(other))) {
-                notices.add(other.noticeThatItReplaces(graded));
-            } else if (other.countsIfBetter() || !scheme.isTooLate(other.termsFor(terms))) {
-                other.noticeFor(given, markOf(other, learner))
-                        .filter(notice -> !other.countsIfBetter() || !handIns.hasOnlyStarter(learner))
-                        .ifPresent(notices::add);
-            }
-        }
-        notices.addAll(new UnusedEntries(scheme, handIns, terms, own)
-                .notices(graded.or(() -> given), work -> scoreOf(learner, work)));
+        notices.addAll(versions.noticesOf(learner, given));
+        notices.addAll(new UnusedEntries(scheme, handIns, terms, own).notices(given, work -> scoreOf(learner, work)));
         attribution.spellingDoubt(learner).ifPresent(notices::add);
         importFile.ifPresent(file -> notices.addAll(new CanvasNotices(file, attribution, this::markOf).of(learner)));
         Optional<RosterCell> present =
@@ -265,63 +271,41 @@ public final class Gradebook {
     }
 
     private Optional<Mark> markOf(Learner learner) {
-        return betterVersionOf(learner)
-                .flatMap(better -> markOf(better, learner))
-                .map(Mark::ofEarlierCode)
-                .or(() -> gradedMarkOf(learner));
-    }
-
-    private Optional<OtherVersion> betterVersionOf(Learner learner) {
-        return handIns.otherVersionsOf(learner).stream()
-                .filter(OtherVersion::countsIfBetter)
-                .filter(other -> markOf(other, learner)
-                        .filter(mark -> mark.exceeds(gradedMarkOf(learner)))
-                        .isPresent())
-                .max(Comparator.comparing(other -> markOf(other, learner).orElseThrow(), Mark.WORST_FIRST));
-    }
-
-    private Optional<Mark> markOf(OtherVersion other, Learner learner) {
-        String name = other.code().name();
-        return Optional.of(other.termsFor(adjustments.of(learner)))
-                .filter(any -> whyNoScore(learner).isEmpty() || !other.countsIfBetter())
-                .filter(terms -> isScored(name)
-                        && !withheld.containsKey(name)
-                        && scheme.whyNoMark(terms).isEmpty())
-                .map(terms -> scheme.mark(
-                        work -> scores.getOrDefault(Map.entry(name, work), Score.of(Points.ZERO, NO_FILE)), terms));
-    }
-
-    private Optional<Mark> gradedMarkOf(Learner learner) {
         return Optional.of(adjustments.of(learner))
                 .filter(terms -> terms.mark.isPresent() || whyNoMark(learner).isEmpty())
                 .map(terms -> scheme.mark(work -> scoreOf(learner, work), terms));
     }
 
     private Optional<MarkOmission> whyNoMark(Learner learner) {
-        return whyNoScore(learner)
+        return handIns.whyNoMark(learner)
+                .map(MarkOmission::of)
+                .or(() -> whyNoScore(learner))
                 .or(() -> scheme.whyNoMark(adjustments.of(learner)).map(MarkOmission::noMark));
     }
 
-    private boolean isScored(String submission) {
-        return scores.containsKey(Map.entry(submission, scheme.work()));
+    private Optional<String> scoredNameOf(Learner learner) {
+        return attribution.onlySubmissionOf(learner).map(only -> versions.scoredName(learner, only.name()));
+    }
+
+    private Optional<Score> enteredScoreOf(Learner learner, Work work) {
+        return scoredNameOf(learner).flatMap(name -> scores.find(name, work));
     }
 
     private Score scoreOf(Learner learner, Work work) {
-        return attribution
-                .onlySubmissionOf(learner)
-                .map(only -> scores.get(Map.entry(only.name(), work)))
+        return enteredScoreOf(learner, work)
                 .orElseGet(() -> Score.of(
                         Points.ZERO,
                         attribution.whyNone(learner, handIns.statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
     }
 
     private Optional<MarkOmission> whyNoScore(Learner learner) {
-        Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
+        Optional<String> only = scoredNameOf(learner);
         if (only.isPresent()) {
 
-            return only.map(withheld::get)
-                    .or(() ->
-                            isScored(only.get()) ? Optional.empty() : Optional.of("the submission could not be marked"))
+            return only.flatMap(scores::whyWithheld)
+                    .or(() -> scores.isScored(only.get())
+                            ? Optional.empty()
+                            : Optional.of("the submission could not be marked"))
                     .map(MarkOmission::noMark);
         }
         LearnerTerms terms = adjustments.of(learner);
@@ -346,7 +330,7 @@ public final class Gradebook {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
         Map<Learner, Mark> written = new LinkedHashMap<>();
-        List<Notice> ofCohort = cohortNotices.stream()
+        List<Notice> ofCohort = cohortNotices()
                 .map(ListedNotice::ofCohort)
                 .map(ListedNotice::notice)
                 .toList();

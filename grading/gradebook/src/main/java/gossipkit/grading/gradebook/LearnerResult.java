@@ -69,7 +69,11 @@ record LearnerResult(
         if (why.kind() == MarkOmission.Kind.NO_SUBMISSION) {
             return new Notice(Notice.Kind.NO_SUBMISSION, why.text(), "to give 0, enter 0 points in --adjust");
         }
-        return new Notice(mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK, why.text());
+        return new Notice(
+                mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK,
+                why.text(),
+                why.notice().map(Notice::remedy).orElse(""),
+                why.notice().flatMap(Notice::otherMark));
     }
 
     private static Optional<Notice> noticeOfZeroOrNoPass(Mark given, int passMark) {

@@ -1,7 +1,19 @@
 package gossipkit.grading.gradebook;
 
-/** Why the gradebook writes no mark for a learner into the file for the learning platform. */
-record MarkOmission(Kind kind, String text) {
+import gossipkit.grading.gradebook.handin.Notice;
+import java.util.Optional;
+
+/**
+ * Why the gradebook writes no mark for a learner into the file for the learning platform.
+ *
+ * @param text the learner reads it too
+ * @param notice has the advice for the instructor, if the text has none
+ */
+record MarkOmission(Kind kind, String text, Optional<Notice> notice) {
+
+    MarkOmission(Kind kind, String text) {
+        this(kind, text, Optional.empty());
+    }
 
     enum Kind {
         /** The learner has handed in nothing, and nothing suggests otherwise. */
@@ -18,8 +30,12 @@ record MarkOmission(Kind kind, String text) {
         return new MarkOmission(Kind.NO_MARK, text);
     }
 
+    static MarkOmission of(Notice notice) {
+        return new MarkOmission(Kind.NO_MARK, notice.text(), Optional.of(notice));
+    }
+
     /** Appends to the text and changes the kind to {@code NO_MARK}. An empty argument changes nothing. */
     MarkOmission and(String circumstance) {
-        return circumstance.isEmpty() ? this : noMark(text + circumstance);
+        return circumstance.isEmpty() ? this : new MarkOmission(Kind.NO_MARK, text + circumstance, notice);
     }
 }

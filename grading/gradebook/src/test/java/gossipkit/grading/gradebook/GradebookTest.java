@@ -7,16 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.Notice;
-import gossipkit.grading.gradebook.handin.OtherVersion;
-import gossipkit.grading.report.marking.MarkingScheme;
-import gossipkit.grading.report.marking.Score;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -64,20 +56,6 @@ class GradebookTest {
         TestCourse course = course(MOODLE).handIn("wei li.zip").adjust("wei1,5,found a typo");
 
         assertThat(course.imported()).contains("Participant 12,Wei Li,wei1@uni.example,,20.00,");
-    }
-
-    @Test
-    void anUntouchedStarterThatEarnsPointsIsNotListedAsShared() throws IOException {
-        Gradebook book = course(PLAIN).handIn("3071.zip").book();
-        Submission older = new Submission("3071.zip/older", Optional.empty(), "older", new TreeMap<>());
-        Notice notice = new Notice(Notice.Kind.VERSION, "another clone has it too", "look at it");
-        book.handIns().addOtherVersion("3071.zip", new OtherVersion(older, Optional.empty(), notice, true));
-        book.enter("3071.zip", MarkingScheme.Work.CODE, Score.of(Points.of(10), "graded"));
-        assertThat(book.summary(folder)).contains(notice.text());
-
-        book.handIns().addStarter("3071.zip");
-
-        assertThat(book.summary(folder)).doesNotContain(notice.text());
     }
 
     @Test

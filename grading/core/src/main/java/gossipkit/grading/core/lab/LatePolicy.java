@@ -70,6 +70,16 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
         return delay.compareTo(grace) <= 0 ? 0 : delay.minusNanos(1).toDays() + 1;
     }
 
+    /** Whether so many late days leave nothing of full marks. */
+    public boolean costsEverything(long days) {
+        return perDay.multiply(BigDecimal.valueOf(days)).intValue() >= 100;
+    }
+
+    /** Whether a mark depends on the number of late days. */
+    public boolean countsDays() {
+        return perDay.signum() > 0 || maxDays.isPresent();
+    }
+
     @Override
     public String toString() {
         return "each day costs " + perDay + (percent ? "% of the earned mark" : " points")

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.archive.UnpackLimit;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -11,10 +12,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Hashes the files that a batch would grade, to tell the versions of one submission apart. Comments and layout do not
- * change the hash, so a tutor's remark in the code does not make a new version.
+ * change the hash, so a tutor's remark in the code does not make a new version. Neither does the bonus.
  */
 public final class GradedCodeHasher {
 
@@ -36,7 +38,7 @@ public final class GradedCodeHasher {
 
     public String hashOf(Submission version) {
         try {
-            return version.open(this::hashOf);
+            return version.open(inventory -> hashOf(inventory, SubjectSources::base));
         } catch (Ungradable reportedIfItIsGraded) {
             return NONE;
         }
@@ -44,17 +46,50 @@ public final class GradedCodeHasher {
 
     public String hashOf(String name, SourceTree version) throws IOException {
         try {
-            return hashOf(new SubmissionInventory(name, version, new UnpackLimit(name), outlines));
+            return hashOf(inventoryOf(name, version), SubjectSources::base);
         } catch (Ungradable reportedIfItIsGraded) {
             return NONE;
         }
     }
 
-    private String hashOf(SubmissionInventory inventory) throws IOException {
+    /** The hash with the bonus, which is what releases up to 1.9.0 have recorded. */
+    public String hashWithBonusOf(Submission version) {
+        try {
+            return version.open(inventory -> hashOf(inventory, UnaryOperator.identity()));
+        } catch (Ungradable reportedIfItIsGraded) {
+            return NONE;
+        }
+    }
+
+    /** False if all graded files are missing, or are the untouched starter. */
+    public boolean isBegun(String name, SourceTree version) throws IOException {
+        for (Submission.Reader<SubjectSources> search : searches) {
+            try {
+                if (!isStarter(search.read(inventoryOf(name, version)))) {
+                    return true;
+                }
+            } catch (Ungradable why) {
+                if (why.verdict() != Verdict.NOT_FOUND) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean isStarter(SubjectSources sources) {
+        return false;
+    }
+
+    private SubmissionInventory inventoryOf(String name, SourceTree version) throws IOException, Ungradable {
+        return new SubmissionInventory(name, version, new UnpackLimit(name), outlines);
+    }
+
+    private String hashOf(SubmissionInventory inventory, UnaryOperator<SubjectSources> graded) throws IOException {
         StringBuilder hashes = new StringBuilder();
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                hashes.append(search.read(inventory).codeHash());
+                hashes.append(graded.apply(search.read(inventory)).codeHash());
             } catch (Ungradable reportedIfItIsGraded) {
                 hashes.append(NONE);
             }

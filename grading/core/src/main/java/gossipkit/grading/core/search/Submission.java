@@ -58,6 +58,11 @@ public record Submission(
         return new Submission(name, learnerId, folder, uploads, Optional.of(files), Optional.empty());
     }
 
+    /** The same files under another name. */
+    public Submission named(String another) {
+        return new Submission(another, learnerId, folder, uploads, snapshot, defect);
+    }
+
     /** This submission, unreadable for that reason. */
     public Submission withDefect(String reason) {
         return refused(unreadable(reason));

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a platform's download or a git repository says about when and how a submission was handed in.
+ * What a platform's download says about when and how a submission was handed in.
  *
  * @param time the hand-in time, in the deadline's time zone
- * @param late whether the platform flags the submission as late
+ * @param late whether the platform flags the submission as late; empty if it has no such flags
  * @param note which version was graded, for the learner's report
  * @param remedy what the instructor can do about the note; empty if only the learner need read it
  */
 public record HandInReceipt(
-        Optional<LocalDateTime> time, boolean late, Optional<String> note, Optional<String> remedy) {
+        Optional<LocalDateTime> time, Optional<Boolean> late, Optional<String> note, Optional<String> remedy) {
 
     static final String REMOVE_ATTEMPTS = "to grade an earlier attempt, remove the later ones from the download";
 
@@ -30,12 +30,20 @@ public record HandInReceipt(
         Optional<String> note = last.filter(any -> times.size() > 1)
                 .map(time ->
                         "only the last of " + times.size() + " attempts is graded, that of " + PlatformDate.text(time));
-        return new HandInReceipt(
-                last, names.stream().anyMatch(name -> name.attempt().late()), note, Optional.of(REMOVE_ATTEMPTS));
+        Optional<Boolean> late = names.stream()
+                .filter(name -> name.platform().flagsLateWork())
+                .map(name -> name.attempt().late())
+                .reduce(Boolean::logicalOr);
+        return new HandInReceipt(last, late, note, Optional.of(REMOVE_ATTEMPTS));
+    }
+
+    boolean tellsLateness() {
+        return time.isPresent() || late.isPresent();
     }
 
     public static HandInReceipt undated(String note) {
-        return new HandInReceipt(Optional.empty(), false, Optional.of(note), Optional.of(HandInTracker.ENTER_DAYS));
+        return new HandInReceipt(
+                Optional.empty(), Optional.empty(), Optional.of(note), Optional.of(HandInTracker.ENTER_DAYS));
     }
 
     HandInReceipt backdated(LocalDateTime first) {
@@ -46,7 +54,7 @@ public record HandInReceipt(
     /** {@code countedLateness} says how many late days count. Typed days are late days that the instructor entered. */
     List<Notice> notices(Optional<String> countedLateness, boolean hasTypedDays) {
         List<Notice> all = new ArrayList<>();
-        if (late) {
+        if (late.orElse(false)) {
             all.add(Notice.late("late" + countedLateness.orElse(", which costs nothing without days in --adjust")));
         }
         if (note.isPresent() && remedy.isPresent() && (time.isPresent() || !hasTypedDays)) {

@@ -73,6 +73,14 @@ final class HandInRecord {
         return Optional.empty();
     }
 
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    void replaceHash(String old, String now) {
+        all.replaceAll(one -> one.hash.equals(old) ? new HandIn(one.learner, one.graded, one.time, now) : one);
+    }
+
     List<LocalDateTime> timesOf(Learner learner) {
         return handInsOf(learner).stream().map(HandIn::time).toList();
     }

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.PlatformDate;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,8 +38,7 @@ public final class HandInTracker {
     /** The remedy for a hand-in time that is unknown or doubtful. */
     public static final String ENTER_DAYS = "enter any late days with --adjust";
 
-    /** The last sentence of the remedy when a late hand-in replaces one that was on time. */
-    public static final String OR_CONFIRM_DAYS = ". To keep the graded code, set days in --adjust";
+    private static final String SET_DAYS = "enter them, or 0, in --late or as days in --adjust";
 
     private final Roster roster;
     private final SubmissionAuthors authors;
@@ -51,9 +48,11 @@ public final class HandInTracker {
     private final Map<Learner, List<Notice>> noticesByLearner = new HashMap<>();
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
-    private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
+    private final Map<String, String> notes = new HashMap<>();
+    private final Map<Learner, Notice> missingFacts = new HashMap<>();
+    private final Set<String> clones = new HashSet<>();
     private final Set<String> unusable = new HashSet<>();
-    private final Set<String> starters = ConcurrentHashMap.newKeySet();
+    private Optional<Notice> cohortNotice = Optional.empty();
     private Optional<HandInRecord> record = Optional.empty();
     private Optional<TypedDaysRecord> typedDays = Optional.empty();
 
@@ -74,9 +73,23 @@ public final class HandInTracker {
         unusable.add(submission);
     }
 
+    /** Notes a git clone. Its commits date it, and a platform's status says nothing about its files. */
+    public void addClone(String submission) {
+        clones.add(submission);
+    }
+
+    public boolean hasClones() {
+        return !clones.isEmpty();
+    }
+
+    public void addNote(String submission, String note) {
+        notes.put(submission, note);
+    }
+
     /** Which version of the submission was graded, if there is a choice. */
     public Optional<String> noteOn(String submission) {
-        return Optional.ofNullable(receipts.get(submission)).flatMap(HandInReceipt::note);
+        return Optional.ofNullable(notes.get(submission))
+                .or(() -> Optional.ofNullable(receipts.get(submission)).flatMap(HandInReceipt::note));
     }
 
     /** Gives a submission the time of an earlier attempt with the same code. */
@@ -92,56 +105,26 @@ public final class HandInTracker {
         noticesByLearner.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
     }
 
-    public void addUnlessDaysAreTyped(String submission, Notice notice) {
-        authors.authorsOf(submission).stream()
-                .filter(author -> !hasTypedDays(author))
-                .forEach(author -> addNotice(author, notice));
+    /** Notes why the learner can get no mark until the instructor supplies a fact. The first reason stays. */
+    public void withholdMark(Learner learner, Notice reason) {
+        missingFacts.putIfAbsent(learner, reason);
     }
 
-    /** Whether the instructor has entered late days, even 0, for an author of the submission. */
-    public boolean hasTypedDays(String submission) {
-        return authors.authorsOf(submission).stream().anyMatch(this::hasTypedDays);
+    public Optional<Notice> whyNoMark(Learner learner) {
+        return Optional.ofNullable(missingFacts.get(learner));
+    }
+
+    /** The most late days, even 0, that the instructor has entered for an author of the submission; rounded up. */
+    public Optional<Long> typedDaysOf(String submission) {
+        return authors.authorsOf(submission).stream()
+                .filter(this::hasTypedDays)
+                .flatMap(author -> adjustments.of(author).lateDays.stream())
+                .max(Comparator.naturalOrder())
+                .map(days -> (long) Math.ceil(days.doubleValue()));
     }
 
     private boolean hasTypedDays(Learner learner) {
         return adjustments.of(learner).hasTypedDays;
-    }
-
-    public void addOtherVersion(String submission, OtherVersion version) {
-        authors.authorsOf(submission).forEach(author -> addOtherVersion(author, version));
-    }
-
-    private void addOtherVersion(Learner learner, OtherVersion version) {
-        otherVersions.computeIfAbsent(learner, first -> new ArrayList<>()).add(version);
-    }
-
-    /** Adds an on-time version that later code replaced. Authors with late days from the instructor are skipped. */
-    public void addReplacedVersion(String submission, OtherVersion version) {
-        authors.authorsOf(submission).stream()
-                .filter(author -> !hasTypedDays(author))
-                .forEach(author -> addOtherVersion(author, version));
-    }
-
-    /** Notes that the graded code is the untouched starter, so nobody has to ask who wrote it. */
-    public void addStarter(String submission) {
-        starters.add(submission);
-    }
-
-    public boolean hasOnlyStarter(Learner learner) {
-        return authors.submissionsOf(learner).stream().allMatch(own -> starters.contains(own.name()));
-    }
-
-    public List<OtherVersion> otherVersionsOf(Learner learner) {
-        return adjustments.of(learner).mark.isPresent() ? List.of() : otherVersions.getOrDefault(learner, List.of());
-    }
-
-    /** The code of all other versions, which the batch must grade too. */
-    public List<Submission> otherCode() {
-        return roster.learners().stream()
-                .flatMap(learner -> otherVersionsOf(learner).stream())
-                .map(OtherVersion::code)
-                .distinct()
-                .toList();
     }
 
     /** Notes an earlier attempt with other code than the graded one. */
@@ -161,6 +144,17 @@ public final class HandInTracker {
     public void openRecord(Path out, String graded) {
         record = Optional.of(new HandInRecord(out, graded));
         typedDays = Optional.of(new TypedDaysRecord(out, graded));
+    }
+
+    /** Whether an earlier batch has recorded the hash of some code. */
+    public boolean hasRecordedHashes() {
+        return !record.orElseThrow().isEmpty() || !typedDays.orElseThrow().isEmpty();
+    }
+
+    /** Gives recorded code another hash. */
+    public void replaceHash(String old, String now) {
+        record.orElseThrow().replaceHash(old, now);
+        typedDays.orElseThrow().replaceHash(old, now);
     }
 
     /** Adds a notice if late days were entered for code with another hash. Call {@link #openRecord} first. */
@@ -226,21 +220,46 @@ public final class HandInTracker {
             throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
                     + " --roster. With another roster, use --late");
         }
+        boolean hasTimes = hasClones()
+                || roster.is(RosterFormat::hasStatus)
+                || receipts.values().stream().anyMatch(HandInReceipt::tellsLateness);
+        if (!hasTimes) {
+            cohortNotice = Optional.of(onTimeNotice("all work counts"))
+                    .filter(any -> roster.learners().stream().noneMatch(this::hasTypedDays));
+            return;
+        }
         for (Learner learner : roster.learners()) {
+            // A clone's commits give its days, unless the instructor asks for those of the platform.
+            boolean hasPlatformDays =
+                    deadline.isEmpty() && statusOf(learner).delay().isPresent();
             if (adjustments.of(learner).lateDays.isEmpty()) {
                 authors.submissionsOf(learner).stream()
                         .filter(one -> !unusable.contains(one.name()))
+                        .filter(one -> hasPlatformDays || !clones.contains(one.name()))
                         .findFirst()
                         .flatMap(one -> countLateDaysOf(learner, one.name(), deadline))
-                        .ifPresent(doubt -> addNotice(learner, doubt));
+                        .ifPresent(doubt -> addDoubt(learner, doubt));
             }
         }
+    }
+
+    private void addDoubt(Learner learner, Notice doubt) {
+        if (doubt.kind() == Notice.Kind.NO_MARK) {
+            withholdMark(learner, doubt);
+        } else {
+            addNotice(learner, doubt);
+        }
+    }
+
+    /** The notice that no submission shows when it was handed in, although the course deducts late days. */
+    public Optional<Notice> cohortNotice() {
+        return cohortNotice;
     }
 
     /**
      * Sets the learner's late days, and returns what the instructor should check. The days come from the hand-in time,
      * or else from the roster's status. Without a course deadline, the lower of the two counts. A learner is on time if
-     * neither is known, or if an unreadable due date may excuse the delay.
+     * neither is known, unless the platform says late.
      */
     private Optional<Notice> countLateDaysOf(Learner learner, String submission, Optional<Deadline> deadline) {
         LearnerTerms terms = adjustments.of(learner);
@@ -261,13 +280,13 @@ public final class HandInTracker {
                 .map(measured -> deadline.isEmpty() ? Math.min(measured, platformDays.orElse(measured)) : measured)
                 .or(() -> comparableDays);
         if (counted.isEmpty()) {
-            return Optional.of(onTimeNotice("the hand-in time is unknown")).filter(any -> !isOnTimeByPlatform(learner));
+            return undatedNotice(learner);
         }
         long days = counted.get();
-        Optional<String> unreadDueDate =
+        Optional<Notice> unreadDueDate =
                 due.filter(any -> days > platformDays.orElse(0L)).flatMap(time -> unreadDueDateOf(submission, time));
         if (unreadDueDate.isPresent()) {
-            return unreadDueDate.map(HandInTracker::onTimeNotice);
+            return unreadDueDate;
         }
         terms.lateDays = Optional.of(BigDecimal.valueOf(days));
         if (days > 0) {
@@ -286,8 +305,19 @@ public final class HandInTracker {
                         "compare the due dates and the time zones, or set days in --adjust"));
     }
 
-    private static Notice onTimeNotice(String cause) {
-        return new Notice(Notice.Kind.HAND_IN, "counts as on time, since " + cause, ENTER_DAYS);
+    private Optional<Notice> undatedNotice(Learner learner) {
+        Optional<Boolean> flag = receiptOf(learner).flatMap(HandInReceipt::late);
+        if (flag.orElse(statusOf(learner).lateness().isPresent()) && policy.countsDays()) {
+            return Optional.of(new Notice(
+                    Notice.Kind.NO_MARK,
+                    "the platform flags the work as late, but its late days are unknown",
+                    SET_DAYS));
+        }
+        return Optional.of(onTimeNotice("counts")).filter(any -> flag.isEmpty());
+    }
+
+    private static Notice onTimeNotice(String counts) {
+        return new Notice(Notice.Kind.HAND_IN, counts + " as on time, since the hand-in time is unknown", ENTER_DAYS);
     }
 
     /** The platform's due time: the hand-in time minus the delay in the roster's status, which may be rounded. */
@@ -308,15 +338,26 @@ public final class HandInTracker {
                 .map(time -> new Notice(
                         Notice.Kind.OTHER_WORK,
                         "a late hand-in replaces that of " + PlatformDate.text(time) + ", which was on time",
-                        remedy + OR_CONFIRM_DAYS));
+                        remedy + ". To keep the graded code, set days in --adjust"));
     }
 
-    private Optional<String> unreadDueDateOf(String submission, LocalDateTime due) {
+    /** Withholds the marks for a clone with late commits, if a due date that the kit cannot read may excuse these. */
+    public void requireReadableDueDate(String submission, LocalDateTime due) {
+        unreadDueDateOf(submission, due)
+                .ifPresent(reason -> authors.authorsOf(submission).stream()
+                        .filter(author -> !hasTypedDays(author))
+                        .forEach(author -> withholdMark(author, reason)));
+    }
+
+    private Optional<Notice> unreadDueDateOf(String submission, LocalDateTime due) {
         return authors.authorsOf(submission).stream()
                 .flatMap(member -> roster.format().flatMap(format -> format.unreadDueDateOf(member, due)).stream())
                 .findFirst()
-                .map(header ->
-                        "the roster's column \"" + header + "\" may hold a later due date, which the kit cannot read");
+                .map(header -> new Notice(
+                        Notice.Kind.NO_MARK,
+                        "the late days are unknown, since the roster's column \"" + header
+                                + "\" may hold a later due date, which the kit cannot read",
+                        SET_DAYS));
     }
 
     /** The delay in the roster's status, reduced if the record shows that the same code was handed in earlier. */
@@ -330,13 +371,7 @@ public final class HandInTracker {
                         backdating.isZero() ? delay : delay.minus(backdating).truncatedTo(ChronoUnit.MINUTES));
     }
 
-    /** A download that flags some submissions as late thereby says that the others are not. */
-    private boolean isOnTimeByPlatform(Learner learner) {
-        return receiptOf(learner).filter(receipt -> !receipt.late()).isPresent()
-                && receipts.values().stream().anyMatch(HandInReceipt::late);
-    }
-
-    /** The hand-in time. A time from the download or repository takes priority over the roster's. */
+    /** The hand-in time. A time from the download takes priority over the roster's. */
     private Optional<LocalDateTime> timeOf(Learner learner) {
         formatWithTimesOf(learner).ifPresent(format -> format.requireReadableTime(learner));
         return receiptOf(learner)
@@ -369,9 +404,11 @@ public final class HandInTracker {
                 .map(days -> " on the platform, and counts as "
                         + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
         List<Notice> notices = new ArrayList<>();
-        if (!authors.submissionsOf(learner).isEmpty()) {
-            notices.addAll(Notice.of(statusOf(learner), counted));
-        }
+        authors.submissionsOf(learner).stream()
+                .filter(own -> !clones.contains(own.name()))
+                .findFirst()
+                .ifPresent(own -> notices.addAll(
+                        Notice.of(statusOf(learner), counted, own.learnerId().isPresent())));
         receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted, hasTypedDays(learner))));
         LearnerTerms terms = adjustments.of(learner);
         boolean platformAgrees = terms.lateDays.isPresent()
@@ -379,6 +416,7 @@ public final class HandInTracker {
                         statusOf(learner).delay().map(policy::daysOf).map(BigDecimal::valueOf));
         if (platformAgrees
                 || hasTypedDays(learner)
+                || missingFacts.containsKey(learner)
                 || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
             notices.removeIf(notice -> notice.kind() == Notice.Kind.LATE);
         }

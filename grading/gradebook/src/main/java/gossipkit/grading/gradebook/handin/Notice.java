@@ -22,7 +22,7 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         NO_MARK("There is no mark yet", Answer.MARK),
         NO_SUBMISSION("Nothing was handed in", Answer.MARK),
         NOT_WRITTEN("The mark is not written", Answer.NONE),
-        /** Ungraded code: on another branch, not checked out, in the grace period, or replaced by late code. */
+        /** Ungraded code: on another branch, not checked out, or replaced by a late upload. */
         OTHER_WORK("Other work was not graded", Answer.MARK),
         VERSION("One of several versions was graded", Answer.MARK),
         HAND_IN("The hand-in time is in doubt", Answer.MARK),
@@ -99,8 +99,9 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
      * The notices for a learner whose submission is in the folder.
      *
      * @param countedLateness how many late days count, in words; empty if lateness is not counted
+     * @param isUpload whether the submission comes from a platform's download
      */
-    static List<Notice> of(SubmissionStatus status, Optional<String> countedLateness) {
+    static List<Notice> of(SubmissionStatus status, Optional<String> countedLateness, boolean isUpload) {
         List<Notice> all = new ArrayList<>();
         status.lateness()
                 .map(late -> late
@@ -118,11 +119,14 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
                         Kind.CONTRADICTION,
                         "the attempt was reopened, so this may be an earlier one",
                         "download it again, or set mark in --adjust"));
-            case NONE ->
-                all.add(new Notice(
-                        Kind.CONTRADICTION,
-                        "has no submission in the worksheet, which may be outdated or another assignment's",
-                        "download the worksheet again"));
+            case NONE -> {
+                if (isUpload) {
+                    all.add(new Notice(
+                            Kind.CONTRADICTION,
+                            "has no submission in the worksheet, which may be outdated or another assignment's",
+                            "download the worksheet again"));
+                }
+            }
             default -> {}
         }
         return all;

@@ -58,6 +58,14 @@ final class TypedDaysRecord {
                         "change or remove the days. To keep them, delete the line of learner " + key + " in " + FILE));
     }
 
+    boolean isEmpty() {
+        return byLearner.isEmpty();
+    }
+
+    void replaceHash(String old, String now) {
+        byLearner.replaceAll((learner, one) -> one.hash.equals(old) ? new Entry(one.graded, one.days, now) : one);
+    }
+
     void write(OutputFolder out) {
         StringBuilder table = new StringBuilder(CsvLine.of("learner", "graded", "days", "hash"));
         byLearner.forEach((learner, one) -> table.append(CsvLine.of(learner, one.graded, one.days, one.hash)));

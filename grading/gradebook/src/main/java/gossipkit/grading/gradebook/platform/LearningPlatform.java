@@ -65,6 +65,11 @@ public enum LearningPlatform {
         return naming;
     }
 
+    /** Whether the names in its download say which work is late, although they have no times. */
+    public boolean flagsLateWork() {
+        return this == CANVAS || this == ILIAS;
+    }
+
     boolean fits(String entry) {
         return naming.read(entry).isPresent();
     }

@@ -15,7 +15,6 @@ import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.TestsClassReport;
-import gossipkit.grading.instructor.exam.TestsReports;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import picocli.CommandLine;
 
 /** Runs a batch of code or of tests, and shows its progress and its summary. */
@@ -39,6 +37,8 @@ final class BatchRun {
     private final Gradebook gradebook;
     private final GradebookOptions.Opened opened;
     private final Set<String> alreadyShown = ConcurrentHashMap.newKeySet();
+    private int commitsGraded;
+    private boolean hasFaults;
 
     BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
         this.terminal = terminal;
@@ -72,69 +72,64 @@ final class BatchRun {
         }
     }
 
-    ExitStatus gradeTestsThenCode(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
-        boolean othersGraded = gradeOtherVersions(tests, graders);
-        BatchResult result;
-        try (ProgressLine line = terminal.progress("submissions' tests");
-                BatchPipeline pipeline = pipeline(tests, line)) {
-            result = pipeline.run(submissions.all(), graders);
+    /**
+     * Grades what has no grade yet, and writes all results.
+     *
+     * @param parts the reports of each graded part. The last states the final marks.
+     */
+    ExitStatus grade(List<BatchPipeline.ScoredReports> parts, Graders graders) {
+        Consumer<List<Submission>> gradeCommits =
+                commits -> parts.forEach(part -> gradeCommits(commits, part, graders));
+        List<Submission> chosen = gradebook.versions().choose(submissions.all(), gradeCommits);
+        BatchPipeline.ScoredReports last = parts.get(parts.size() - 1);
+        for (BatchPipeline.ScoredReports tests : parts.subList(0, parts.size() - 1)) {
+            BatchResult result = run(tests, "submissions' tests", chosen, graders);
+            terminal.println("tests graded now: " + result.gradedNow());
+            noteFaults(result, "the tests of " + submissionCount(result.faults()) + ": run the command again");
         }
-        terminal.println("tests graded now: " + result.gradedNow());
-        ExitStatus status = code.apply(graders);
-        if (result.faults() == 0) {
-            return othersGraded ? status : ExitStatus.FAULT;
-        }
-        terminal.notice("the grader itself failed on the tests of " + submissionCount(result.faults())
-                + ": run the command again");
-        return ExitStatus.FAULT;
-    }
-
-    /** Grades what has no grade yet, and writes all results. */
-    ExitStatus grade(BatchPipeline.ScoredReports reports, Graders graders) {
-        boolean othersGraded = gradeOtherVersions(reports, graders);
-        BatchResult result;
-        try (ProgressLine line = terminal.progress("submissions");
-                BatchPipeline pipeline = pipeline(reports, line)) {
-            result = pipeline.run(submissions.all(), graders);
-            pipeline.finish(submissions.all());
+        BatchResult result = run(last, "submissions", chosen, graders);
+        gradeCommits.accept(gradebook.otherCode());
+        try (BatchPipeline pipeline = new BatchPipeline(order, last, progress -> {}, terminal::notice)) {
+            pipeline.finish(chosen);
         }
         printSummary(result);
-        if (result.faults() > 0) {
-            terminal.notice("the grader itself failed on " + submissionCount(result.faults())
-                    + ": see GRADER_ERROR in grades.csv, and run the command again");
-        }
-        return othersGraded && result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
+        noteFaults(
+                result,
+                submissionCount(result.faults()) + ": see GRADER_ERROR in grades.csv, and run the command again");
+        return hasFaults ? ExitStatus.FAULT : ExitStatus.OK;
     }
 
-    /** Grades the commits that notices name as alternatives to the marked one. False if the grader itself failed. */
-    private boolean gradeOtherVersions(BatchPipeline.ScoredReports reports, Graders graders) {
-        List<Submission> others = gradebook.handIns().otherCode();
-        if (others.isEmpty()) {
-            return true;
+    private void gradeCommits(List<Submission> commits, BatchPipeline.ScoredReports part, Graders graders) {
+        if (!commits.isEmpty()) {
+            BatchResult result = run(new OtherVersionScores(part, gradebook), "commits", commits, graders);
+            commitsGraded += result.gradedNow();
+            noteFaults(result, "a commit that it compares with others: run the command again");
         }
-        BatchResult result;
-        try (ProgressLine line = terminal.progress("other commits");
-                BatchPipeline pipeline = pipeline(new OtherVersionScores(reports, gradebook), line)) {
-            result = pipeline.run(others, graders);
-        }
+    }
+
+    private void noteFaults(BatchResult result, String where) {
         if (result.faults() > 0) {
-            terminal.notice("the grader itself failed on a commit that a notice names: run the command again");
+            hasFaults = true;
+            terminal.notice("the grader itself failed on " + where);
         }
-        return result.faults() == 0;
     }
 
     private static String submissionCount(long submissions) {
         return submissions + (submissions == 1 ? " submission" : " submissions");
     }
 
-    private BatchPipeline pipeline(BatchPipeline.Reports reports, ProgressLine line) {
-        // The other commits and the submissions share a cache, so a notice about it is shown only once.
+    private BatchResult run(BatchPipeline.Reports reports, String what, List<Submission> all, Graders graders) {
+        // Commits and submissions share a cache, so a notice about it is shown only once.
         Consumer<String> notices = text -> {
             if (reports instanceof OtherVersionScores ? alreadyShown.add(text) : !alreadyShown.contains(text)) {
                 terminal.notice(text);
             }
         };
-        return new BatchPipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), notices);
+        try (ProgressLine line = terminal.progress(what);
+                BatchPipeline pipeline = new BatchPipeline(
+                        order, reports, progress -> line.show(progress.text(line.elapsed())), notices)) {
+            return pipeline.run(all, graders);
+        }
     }
 
     private void printSummary(BatchResult result) {
@@ -150,6 +145,9 @@ final class BatchRun {
         order.lab().terms().heading().ifPresent(lines::add);
         order.lab().terms().noteOnDroppedChecks().ifPresent(lines::add);
         lines.add(submissions.naming());
+        if (commitsGraded > 0) {
+            lines.add("commits graded to compare them: " + commitsGraded);
+        }
         int others = result.grades().size() - result.gradedNow();
         lines.add("graded now: " + result.gradedNow()
                 + "; not run, since they were graded before, are copies or cannot be read: " + others);

@@ -48,7 +48,7 @@ final class CourseOptions {
 
     @Option(
             names = "--at-deadline",
-            description = "Of each git clone, grade the last commit before the deadline or the learner's extension.")
+            description = "Of each git clone, grade the last commit in time, even if the course allows late days.")
     private boolean atDeadline;
 
     /** @throws UsageError if one of the files is wrong */

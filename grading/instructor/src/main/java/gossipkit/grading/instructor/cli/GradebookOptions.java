@@ -176,14 +176,11 @@ final class GradebookOptions {
         learners.ifPresent(known ->
                 known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook::authorsOf));
         addAdjustments(gradebook, course, kept);
-        boolean atDeadline = handIns.filter(HandInReader::atDeadline).isPresent();
-        if (atDeadline) {
-            gradebook.adjustments().keepDeadlineForListedZeros();
-        }
         Submissions graded =
                 handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
         boolean countsDays = countLateDays(gradebook.handIns(), course, kept);
-        if (!countsDays && !atDeadline) {
+        boolean datesCommits = gradebook.handIns().hasClones() && course.due().isPresent();
+        if (!countsDays && !datesCommits) {
             gradebook.adjustments().noteUnusedExtensions();
         }
         return new Opened(graded, gradebook, kept);

@@ -14,8 +14,8 @@ import gossipkit.grading.report.marking.Score;
 import java.util.Optional;
 
 /**
- * Enters the scores of learners' other commits into the gradebook, which compares them with the graded ones. These
- * commits get no report, and do not count in the cohort's statistics.
+ * Enters the scores of single commits into the gradebook, which compares them. That writes no report, and does not
+ * count in the cohort's statistics.
  */
 record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebook) implements BatchPipeline.Reports {
 
@@ -27,7 +27,7 @@ record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebo
     @Override
     public Grade write(Submission version, JobResult result) {
         Optional<Score> score = reports.scoreOf(result);
-        enter(version, score);
+        enter(version, score, "the grader failed on it");
         return new Grade(version.name(), score.isPresent() ? Verdict.GRADED : Verdict.GRADER_ERROR, false);
     }
 
@@ -36,13 +36,14 @@ record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebo
         enter(
                 version,
                 Optional.of(Score.of(Points.ZERO, why.reason()))
-                        .filter(any -> why.verdict().hasScore()));
+                        .filter(any -> why.verdict().hasScore()),
+                why.reason());
     }
 
-    private void enter(Submission version, Optional<Score> score) {
+    private void enter(Submission version, Optional<Score> score, String whyNone) {
         Work work = kind().mutants().isPresent() ? Work.TESTS : Work.CODE;
         score.ifPresentOrElse(
                 found -> gradebook.enter(version.name(), work, found),
-                () -> gradebook.withhold(version.name(), "it has no score"));
+                () -> gradebook.withhold(version.name(), whyNone));
     }
 }

@@ -1,250 +1,161 @@
 package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.search.GradedCodeHasher;
-import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
-import gossipkit.grading.gradebook.handin.OtherVersion;
 import gossipkit.grading.gradebook.platform.PlatformDate;
+import gossipkit.grading.gradebook.versions.OtherVersion;
+import gossipkit.grading.gradebook.versions.Version;
+import gossipkit.grading.instructor.clones.AcceptedCommits.Listed;
 import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Adds notices for a submitted git clone in which the instructor might count another commit or hand-in date. */
-record CloneNotices(ClonedSubmission repository, DueTime due, GitHistory git, CodeHistory history) {
-
-    private static final String UNSHALLOW = "run git fetch --unshallow in it";
+/** Finds the commits and dates of a clone that do not count, but that the instructor might accept. */
+record CloneNotices(
+        ClonedSubmission repository, DueTime due, GitHistory git, CodeHistory history, AcceptedCommits accepted) {
 
     /** A checkout is not advised, since it would break the next pull and hide the next lab's work. */
     private static final String SET_MARK = "enter the other mark as mark in --adjust";
 
-    /** Adds the notices for a clone whose latest code is graded. That commit gives the hand-in time. */
-    void checkLatest(Commit graded) throws IOException {
+    /** @param late the commits after the due time, in the history of what is checked out */
+    void check(Commit newest, List<Commit> late) throws IOException {
+        if (git.isShallow() && newest.isByKit()) {
+            addNotice(
+                    Notice.Kind.OTHER_WORK,
+                    "the graded code came with the handout, and a shallow clone does not show when",
+                    "run git fetch --unshallow in it");
+        }
         try {
-            boolean isLate = due.lateDays(graded.time()) > 0;
-            boolean isLateByRedating = isLate && checkLateDate(graded);
-            if (git.isShallow() && graded.isByKit()) {
-                addOtherWorkNotice(
-                        "the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
-            }
-            CloneBranches branches = new CloneBranches(git, history, repository.shared());
-            String hash = history.codeOf(graded);
-            if (isLate && !isLateByRedating) {
-                checkSquash(graded, branches.find(hash, due.endOfGrace()));
-            }
-            Optional<Commit> onTime = branches.newestOtherThan(hash, due.endOfGrace());
-            if (onTime.isPresent()) {
-                Commit work = onTime.get();
-                if (isLate || branches.placeOf(work).isEmpty()) {
-                    addReplacedWork(work, isLate);
-                } else {
-                    addNewerWork(work, branches);
-                }
-            }
-            // An instructor who has checked out a single commit has decided against late work.
-            // "Typed days" are late days that the instructor has entered in --adjust.
-            if (!git.isDetached()) {
-                Optional<Commit> late = branches.newestOtherThan(
-                                hash,
-                                repository
-                                                .handIns()
-                                                .hasTypedDays(
-                                                        repository.submission().name())
-                                        ? Instant.MAX
-                                        : due.endOfLateDays())
-                        .filter(work -> due.lateDays(work.time()) > 0
-                                && branches.placeOf(work).isPresent());
-                if (late.isPresent()) {
-                    addNewerWork(late.get(), branches);
+            Optional<Commit> inTime = checkBranches(newest);
+            checkRedated(late);
+            for (Listed listed : accepted.all()) {
+                if (inTime.isEmpty() || !history.codeOf(inTime.get()).equals(history.codeOf(listed.commit()))) {
+                    checkMerge(listed.commit());
                 }
             }
         } catch (UnusableException e) {
-            addSearchFailed(e);
+            addNotice(
+                    Notice.Kind.OTHER_WORK,
+                    "merged or rebased work may have been missed, since " + e.getMessage(),
+                    "look through the clone's branches, and set mark in --adjust");
         }
     }
 
-    /** @param onTime the last on-time commit of each merged branch; the first in the list is graded */
-    void checkAtDueTime(List<Commit> onTime) throws IOException {
-        String hash = onTime.isEmpty() ? GradedCodeHasher.NONE : history.codeOf(onTime.get(0));
-        if (onTime.size() > 1) {
-            addUngradedWork(
-                    onTime.get(1),
-                    due.text(onTime.get(1))
-                            + " is also on time, but is not graded: its branch was merged after the deadline");
-        }
+    /** Lists newer work on other branches, and returns that which was in time. */
+    private Optional<Commit> checkBranches(Commit newest) throws IOException {
         CloneBranches branches = new CloneBranches(git, history, repository.shared());
-        Optional<Commit> newer = branches.newestOtherThan(hash, due.end())
-                .filter(work -> onTime.size() < 2 || branches.placeOf(work).isPresent());
-        if (newer.isPresent()) {
-            addNewerWork(newer.get(), branches);
+        Commit first = accepted.all().get(0).commit();
+        String inTimeCode = due.lateDays(first.time()) == 0 ? history.codeOf(first) : GradedCodeHasher.NONE;
+        Optional<Commit> inTime = branches.newestOtherThan(inTimeCode, due.end());
+        if (inTime.isPresent()) {
+            addWork(inTime.get(), branches.placeOf(inTime.get()).orElse("replaced by older code"));
         }
-        Optional<Commit> inGrace = branches.newestOtherThan(hash, due.endOfGrace())
-                .filter(work -> !work.time().isBefore(due.end()));
-        if (inGrace.isPresent()) {
-            Commit work = inGrace.get();
-            String text = due.text(work) + " is within the grace, which --at-deadline leaves out";
-            if (branches.placeOf(work).isPresent()) {
-                addUngradedWork(work, text);
-            } else {
-                addOtherWorkNotice(text, "to grade it, " + extensionAdvice(work));
+        Instant end = repository.typedDays().isPresent() ? Instant.MAX : due.endOfDay(repository.daysAllowed());
+        // An instructor who has checked out a single commit has decided against late work.
+        if (end.isAfter(due.end()) && !git.isDetached()) {
+            Optional<Commit> late = branches.newestOtherThan(history.codeOf(newest), end)
+                    .filter(work -> due.lateDays(work.time()) > 0
+                            && branches.placeOf(work).isPresent());
+            if (late.isPresent()) {
+                addWork(late.get(), branches.placeOf(late.get()).orElseThrow());
             }
         }
+        return inTime;
     }
 
-    /** Adds a notice for the first of the late commits that was written on time and changes the code. */
-    void checkRebased(List<Commit> later) throws IOException {
-        for (Commit commit : later) {
-            if (!commit.isByKit() && commit.written().isBefore(due.end()) && history.changesCode(commit)) {
-                addRedated(commit);
+    private void addWork(Commit work, String place) throws IOException {
+        long days = due.lateDays(work.time());
+        boolean countsAnyway = accepted.withCode(history.codeOf(work))
+                .filter(same -> due.lateDays(same.commit().time()) <= days)
+                .isPresent();
+        if (!countsAnyway) {
+            String text = due.text(work) + " does not count, since it is " + place;
+            addOther(work, days, new Notice(Notice.Kind.OTHER_WORK, text, "to count it, " + SET_MARK));
+        }
+    }
+
+    /** Lists the last change of the code that was written on the earliest day, and that git dates later. */
+    private void checkRedated(List<Commit> late) throws IOException {
+        List<Commit> redated = late.stream()
+                .filter(commit -> !commit.isByKit()
+                        && due.lateDays(commit.written()) < due.lateDays(commit.time())
+                        && due.lateDays(commit.written()) <= repository.daysAllowed())
+                .sorted(Comparator.comparing(commit -> due.lateDays(commit.written())))
+                .toList();
+        for (Commit commit : redated) {
+            if (history.changesCode(commit)) {
+                String cause = commit.kind() == Commit.Kind.MISDATED
+                        ? ", but follows a commit with a later date"
+                        : ", and probably rebased or amended";
+                String text = due.text(commit) + " was first written on " + due.text(commit.written()) + cause
+                        + ". The later date counts";
+                addOther(commit, due.lateDays(commit.written()), extensionNotice(text, "to accept it", commit));
                 return;
             }
         }
     }
 
-    void addHandoutCodeSkipped(Commit skipped) throws IOException {
-        Commit origin = history.originOf(skipped);
-        String text = "the code of " + due.text(origin) + " counts as the handout's, so it is not graded";
-        addForComparison(origin, new Notice(Notice.Kind.OTHER_WORK, text, "if it is the learner's own, " + SET_MARK));
+    /** Lists late code that first appears in a merge. If a squashed branch was deleted, only the subject reveals it. */
+    private void checkMerge(Commit commit) throws IOException {
+        boolean isSquash = commit.kind() == Commit.Kind.SQUASH;
+        boolean isMerge = isSquash || commit.parents().size() > 1;
+        if (isMerge && due.lateDays(commit.time()) > 0 && history.changesCode(commit)) {
+            String text =
+                    "late code first appears in a " + (isSquash ? "squash merge, " : "merge, ") + due.text(commit);
+            addOther(commit, 0, extensionNotice(text, "if the merged work was on time", commit));
+        }
     }
 
-    /**
-     * @param fallback the commit that would be graded if the late commit were the instructor's
-     * @param wasPulledOver whether pulling the handout's update replaced that work, which must not lower the mark
-     */
-    void addLateBeforeUpdate(Commit late, Commit fallback, boolean wasPulledOver) throws IOException {
-        String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
-                + " Fewer than five clones have it, so the code counts as the learner's";
-        addDoubtfulOrigin(text, fallback, wasPulledOver);
+    private Notice extensionNotice(String text, String condition, Commit commit) {
+        String time = PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
+        return new Notice(Notice.Kind.HAND_IN, text, condition + ", set until in --adjust to " + time);
     }
 
-    /** @param fallback the commit that would be graded if the shared commit were the instructor's */
-    void addSharedCode(Commit origin, Commit fallback) throws IOException {
-        String text = "the graded code is from " + due.text(origin) + ", which another clone has too."
-                + " The kit cannot tell who wrote it, so the code counts as the learner's";
-        addDoubtfulOrigin(text, fallback, true);
-    }
-
-    private void addDoubtfulOrigin(String text, Commit fallback, boolean countsIfBetter) throws IOException {
-        String remedy = "if the learner's work ends with " + due.text(history.originOf(fallback)) + ", " + SET_MARK;
-        OtherVersion version = versionOf(fallback, new Notice(Notice.Kind.VERSION, text, remedy), countsIfBetter);
-        repository.handIns().addOtherVersion(repository.submission().name(), version);
+    /** Lists the learner's earlier work beside each version that counts although it may be somebody else's. */
+    void checkAuthorship(CodeOrigin origin, Map<Listed, Version> versions) throws IOException {
+        for (Map.Entry<Listed, Version> version : versions.entrySet()) {
+            Commit commit = version.getKey().commit();
+            Optional<Commit> own = origin.ownWorkBefore(commit, commit.time().plusSeconds(1));
+            if (own.isPresent()) {
+                Commit end = history.originOf(own.get());
+                Notice notice = new Notice(
+                        Notice.Kind.VERSION,
+                        "the graded code is from " + due.text(history.originOf(commit)) + ", "
+                                + origin.doubtAbout(commit).orElseThrow() + ", so the code counts as the learner's",
+                        "if the learner's work ends with " + due.text(end) + ", " + SET_MARK);
+                add(new OtherVersion(
+                        repository.snapshot(own.get()),
+                        due.lateDays(end.time()),
+                        notice,
+                        Optional.of(version.getValue().code().name())));
+            }
+        }
     }
 
     void addUncommittedCode() {
-        addDateNotice(
-                "no commit has the code that is in the folder, so the time of the last commit's code counts",
-                HandInTracker.ENTER_DAYS);
-    }
-
-    void addSearchFailed(UnusableException cause) {
-        addOtherWorkNotice(
-                "merged or rebased work may have been missed, since " + cause.getMessage(),
-                "look through the clone's branches, and set mark in --adjust");
-    }
-
-    /** Adds notices on a late commit's date. Returns whether its author date would give fewer late days. */
-    private boolean checkLateDate(Commit commit) {
-        boolean isRedated = due.lateDays(commit.written()) < due.lateDays(commit.time());
-        if (isRedated) {
-            addRedated(commit);
-        }
-        if (commit.parents().size() > 1) {
-            addMergeDate("merge", commit);
-        }
-        if (git.isShallow()) {
-            addDateNotice(
-                    "the code may be older than its hand-in time, since this is a shallow clone, without its history",
-                    UNSHALLOW);
-        }
-        return isRedated;
-    }
-
-    /** Adds a notice on a squash merge. If the branch was deleted, only the commit's subject reveals it. */
-    private void checkSquash(Commit late, Optional<Commit> onTime) {
-        if (onTime.isPresent()) {
-            addDateNotice(
-                    "the code counts as late, but " + due.text(onTime.get())
-                            + " had it on time, as before a squash merge",
-                    "to accept it, " + extensionAdvice(late));
-        } else if (late.kind() == Commit.Kind.SQUASH) {
-            addMergeDate("squash merge", late);
+        if (repository.typedDays().isEmpty()) {
+            addNotice(
+                    Notice.Kind.HAND_IN,
+                    "no commit has the code that is in the folder, so it has the time of the last commit",
+                    HandInTracker.ENTER_DAYS);
         }
     }
 
-    private void addMergeDate(String how, Commit commit) {
-        addDateNotice(
-                "the code first appears in a " + how + ", " + due.text(commit),
-                "if the merged work was on time, " + extensionAdvice(commit));
+    private void addOther(Commit commit, long lateDays, Notice notice) throws IOException {
+        add(new OtherVersion(repository.snapshot(commit), lateDays, notice, Optional.empty()));
     }
 
-    private void addRedated(Commit commit) {
-        String cause = commit.kind() == Commit.Kind.MISDATED
-                ? ", but follows a commit with a later date"
-                : ", and probably rebased or amended";
-        addDateNotice(
-                due.text(commit) + " was first written on " + due.text(commit.written()) + cause
-                        + ". The later date counts",
-                "to accept it, " + extensionAdvice(commit));
+    private void add(OtherVersion version) {
+        repository.gradebook().versions().addOther(repository.submission().name(), version);
     }
 
-    private void addReplacedWork(Commit work, boolean isLate) throws IOException {
-        String text = (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time";
-        Notice notice = new Notice(
-                Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandInTracker.OR_CONFIRM_DAYS);
-        repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice, false));
-    }
-
-    private void addNewerWork(Commit work, CloneBranches branches) throws IOException {
-        addUngradedWork(
-                work,
-                "newer code is not graded: " + due.text(work) + " is "
-                        + branches.placeOf(work).orElse("on a branch that was merged after the deadline"));
-    }
-
-    private void addUngradedWork(Commit work, String text) throws IOException {
-        addForComparison(work, new Notice(Notice.Kind.OTHER_WORK, text, "to count it, " + SET_MARK));
-    }
-
-    private void addForComparison(Commit other, Notice notice) throws IOException {
-        repository.handIns().addOtherVersion(repository.submission().name(), versionOf(other, notice, false));
-    }
-
-    /** Prepares another commit to be graded too, so that the notice can compare the two scores. */
-    private OtherVersion versionOf(Commit commit, Notice notice, boolean countsIfBetter) throws IOException {
-        Submission files;
-        try {
-            files = repository.snapshot(commit);
-        } catch (UnusableException e) {
-            files = repository.submission().withDefect(e.getMessage());
-        }
-        // No real submission has a slash in its name.
-        String name = files.name() + "/" + commit.id().name();
-        Instant time = history.originOf(commit).time();
-        return new OtherVersion(
-                new Submission(
-                        name, files.learnerId(), files.folder(), files.uploads(), files.snapshot(), files.defect()),
-                due.lastMinute().map(any -> due.lateDays(time)),
-                notice,
-                countsIfBetter);
-    }
-
-    private String extensionAdvice(Commit commit) {
-        return "set until in --adjust to "
-                + PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
-    }
-
-    private void addDateNotice(String text, String remedy) {
-        repository
-                .handIns()
-                .addUnlessDaysAreTyped(repository.submission().name(), new Notice(Notice.Kind.HAND_IN, text, remedy));
-    }
-
-    private void addOtherWorkNotice(String text, String remedy) {
-        repository
-                .handIns()
-                .addNotice(repository.submission().name(), new Notice(Notice.Kind.OTHER_WORK, text, remedy));
+    private void addNotice(Notice.Kind kind, String text, String remedy) {
+        repository.gradebook().handIns().addNotice(repository.submission().name(), new Notice(kind, text, remedy));
     }
 }

@@ -31,6 +31,7 @@ final class CodeHistory {
     private final GradedCodeHasher code;
     private final Map<ObjectId, String> hashByTree = new HashMap<>();
     private final Map<Commit, Commit> origins = new HashMap<>();
+    private final Map<Commit, Boolean> workByCommit = new HashMap<>();
     private final Set<ObjectId> parsed = new HashSet<>();
 
     CodeHistory(GitHistory git, GradedCodeHasher code) {
@@ -43,6 +44,15 @@ final class CodeHistory {
             hashByTree.put(commit.tree(), code.hashOf(commit.id().name(), new CommitTree(git.filesOf(commit))));
         }
         return hashByTree.get(commit.tree());
+    }
+
+    /** False if the commit lacks the lab's code, or has the code that the kit or a template began with. */
+    boolean hasWork(Commit commit) throws IOException {
+        if (!workByCommit.containsKey(commit)) {
+            boolean isBegun = code.isBegun(commit.id().name(), new CommitTree(git.filesOf(commit)));
+            workByCommit.put(commit, isBegun && !originOf(commit).isByKit());
+        }
+        return workByCommit.get(commit);
     }
 
     /**

@@ -1,150 +1,145 @@
 package gossipkit.grading.instructor.clones;
 
-import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.HandInReceipt;
+import gossipkit.grading.gradebook.versions.CloneVersions;
+import gossipkit.grading.gradebook.versions.Version;
+import gossipkit.grading.instructor.clones.AcceptedCommits.Listed;
 import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
-import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
-/** Chooses the commit of a clone that is graded, and records when it was handed in. */
+/** Finds the versions of a clone among which the gradebook chooses, and dates them. */
 final class CommitChoice {
 
-    private static final int LATER_COMMITS_MAX = 20_000;
+    private static final int LATE_COMMITS_MAX = 20_000;
 
     private final ClonedSubmission repository;
-    private final Submission submission;
     private final GitHistory git;
-    private final boolean atDeadline;
     private final Commit head;
-    private final CodeHistory history;
-    private final HandoutCommits handout;
-    private final GradableCommits commits;
     private final DueTime due;
-    private final CloneNotices notices;
-    private final CodeOriginCheck originCheck;
+    private final CodeHistory history;
+    private final CodeOrigin origin;
+    private final AcceptedCommits accepted;
 
-    CommitChoice(ClonedSubmission repository, GitHistory git, boolean atDeadline) throws IOException {
+    CommitChoice(ClonedSubmission repository, GitHistory git) throws IOException {
         this.repository = repository;
         this.git = git;
-        this.atDeadline = atDeadline;
-        submission = repository.submission();
         head = git.head();
+        due = repository.due();
         history = new CodeHistory(git, repository.code());
-        handout = new HandoutCommits(git, history, List.of(head), repository.shared());
-        commits = new GradableCommits(git, head, history, handout);
-        CourseTerms course = repository.course();
-        due = new DueTime(
-                course,
-                repository
-                        .handIns()
-                        .dueTimeOf(submission.name(), course.due())
-                        .filter(any -> atDeadline || course.late().isPresent()));
-        notices = new CloneNotices(repository, due, git, history);
-        originCheck = new CodeOriginCheck(repository, commits, notices);
+        HandoutCommits handout = new HandoutCommits(git, history, List.of(head), repository.shared());
+        GradableCommits commits = new GradableCommits(git, head, history, handout);
+        origin = new CodeOrigin(repository, commits);
+        accepted = new AcceptedCommits(commits, origin, due);
     }
 
-    /**
-     * Chooses the newest work: the folder's files, or the last gradable commit with --at-deadline, in a bare clone, or
-     * if the folder holds only code that the instructor published. The commit with the chosen code gives the time.
-     */
-    Submission latest() throws IOException {
-        Commit last = commits.lastBefore(Instant.MAX).get(0);
-        boolean gradesCommit = atDeadline
-                || CloneFolder.isBare(submission)
-                || !last.equals(head) && repository.code().hashOf(submission).equals(history.codeOf(head));
-        Submission graded = gradesCommit ? repository.snapshot(last) : submission;
-        boolean skipsHead = gradesCommit && !last.equals(head);
-        if (skipsHead) {
-            notices.addHandoutCodeSkipped(head);
+    CloneVersions versions() throws IOException {
+        List<Commit> late = lateCommits();
+        for (long day : daysThatMayWin(late)) {
+            accepted.addLastOf(day);
         }
-        Commit handIn = repository.course().late().isPresent()
-                ? handInOf(repository.code().hashOf(graded), last)
-                : last;
-        Optional<String> note = Optional.of("graded " + due.text(last)).filter(any -> atDeadline || skipsHead);
-        Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
-        repository.handIns().add(submission.name(), new HandInReceipt(time, false, note, Optional.empty()));
-        try {
-            originCheck.check(
-                    handIn,
-                    Instant.MAX,
-                    commit -> repository.code().hashOf(graded).equals(history.codeOf(commit)));
-        } catch (UnusableException e) {
-            notices.addSearchFailed(e);
-        }
-        notices.checkLatest(handIn);
-        return graded;
-    }
+        Listed newest = accepted.addNewest();
+        Optional<String> inFolder = repository.atDeadline() || CloneFolder.isBare(repository.submission())
+                ? Optional.empty()
+                : Optional.of(repository.code().hashOf(repository.submission()));
+        boolean isEdited = inFolder.isPresent() && !inFolder.get().equals(history.codeOf(head));
+        CloneNotices notices = new CloneNotices(repository, due, git, history, accepted);
 
-    private Commit handInOf(String hash, Commit last) throws IOException {
-        Optional<Commit> committed = history.handInOf(hash, due.end(), handout::mayBeGraded);
-        if (committed.isEmpty()) {
+        Map<Listed, Version> versions = new LinkedHashMap<>();
+        for (Listed listed : accepted.all()) {
+            versions.put(
+                    listed,
+                    versionOf(
+                            listed,
+                            inFolder.isPresent() && !isEdited && listed.commit().equals(head)));
+        }
+        notices.checkAuthorship(origin, versions);
+        notices.check(newest.commit(), late);
+        List<Version> all = new ArrayList<>(versions.values());
+        if (all.stream().anyMatch(version -> version.lateDays() > 0)) {
+            repository
+                    .gradebook()
+                    .handIns()
+                    .requireReadableDueDate(
+                            repository.submission().name(), due.lastMinute().orElseThrow());
+        }
+        if (!isEdited
+                || due.lastMinute().isPresent()
+                        && accepted.withCode(inFolder.get()).isPresent()) {
+            return new CloneVersions(all, versions.get(newest), repository.daysAllowed());
+        }
+        if (due.lastMinute().isEmpty()) {
+            all.clear();
+        } else {
             notices.addUncommittedCode();
-            committed = history.handInOf(history.codeOf(last), due.end(), handout::mayBeGraded);
         }
-        return committed.orElseThrow();
+        all.add(uncommittedVersion());
+        return new CloneVersions(all, all.get(all.size() - 1), repository.daysAllowed());
     }
 
-    /** Chooses the last gradable commit before the due time. If that search fails, takes the last on-time commit. */
-    Submission atDueTime() throws IOException {
-        Instant end = due.end();
-        List<Commit> tips = git.lastWhere(List.of(head), commit -> commit.time().isBefore(end));
-        List<Commit> later = git.ancestorsOf(List.of(head)).stream()
-                .filter(commit -> !commit.time().isBefore(end))
+    private List<Commit> lateCommits() throws IOException {
+        List<Commit> late = git.ancestorsOf(List.of(head)).stream()
+                .filter(commit -> !commit.time().isBefore(due.end()))
                 .toList();
-        if (later.size() > LATER_COMMITS_MAX) {
-            throw new UnusableException("has more than " + LATER_COMMITS_MAX + " commits after the deadline");
+        // The kit's commits have a fixed date, so only their parents tell when they were made.
+        if (git.isShallow() && due.lastMinute().isPresent() && (!late.isEmpty() || head.isByKit())) {
+            throw new UnusableException("is a shallow clone, without its history: run git fetch --unshallow in it");
         }
-        List<Commit> candidates = tips;
-        boolean changedLater = !later.isEmpty();
-        boolean mergedLater = false;
-        Optional<UnusableException> searchFailure = Optional.empty();
-        try {
-            candidates = commits.lastBefore(end);
-            if (!candidates.isEmpty()) {
-                Commit chosen = candidates.get(0);
-                if (handout.mayBeGraded(tips.get(0))) {
-                    mergedLater = !chosen.equals(tips.get(0)) && !handout.suppliedCodeOf(chosen);
-                } else {
-                    notices.addHandoutCodeSkipped(tips.get(0));
-                }
-                changedLater = isChangedAfter(chosen);
-                originCheck.check(chosen, end, chosen::equals);
-            }
-            if (changedLater) {
-                notices.checkRebased(later);
-            }
-            notices.checkAtDueTime(candidates);
-        } catch (UnusableException e) {
-            searchFailure = Optional.of(e);
+        if (late.size() > LATE_COMMITS_MAX) {
+            throw new UnusableException("has more than " + LATE_COMMITS_MAX + " commits after the deadline");
         }
-        Commit commit = candidates.stream()
-                .findFirst()
-                .orElseThrow(() ->
-                        new UnusableException("has no commit before the deadline, " + due.text(end.minusSeconds(1))));
-        Submission graded = repository.snapshot(commit);
-        searchFailure.ifPresent(notices::addSearchFailed);
-        addReceipt(commit, later.size(), changedLater, mergedLater);
-        return graded;
+        return late;
     }
 
-    private boolean isChangedAfter(Commit commit) throws IOException {
-        return !history.codeOf(commits.lastBefore(Instant.MAX).get(0)).equals(history.codeOf(commit));
+    /** Day 0, and each accepted late day that has a commit. Of the days that cost everything, the first is enough. */
+    private List<Long> daysThatMayWin(List<Commit> late) {
+        long typed = repository.typedDays().orElse(0L);
+        List<Long> days = new ArrayList<>(List.of(0L));
+        for (long day : new TreeSet<>(
+                late.stream().map(commit -> due.lateDays(commit.time())).toList())) {
+            boolean isPointless = due.policy().costsEverything(days.get(days.size() - 1));
+            if (day <= Math.max(typed, repository.daysAllowed()) && !isPointless) {
+                days.add(day);
+            }
+        }
+        return days;
     }
 
-    private void addReceipt(Commit commit, int laterCommits, boolean changedLater, boolean mergedLater) {
-        String note = "graded " + due.text(commit)
-                + (mergedLater ? ", from a branch that was merged after the deadline" : "")
-                + (laterCommits == 0 ? "" : "; later commits, which are not graded: " + laterCommits);
-        Optional<String> remedy = Optional.of("to accept the late work, set days or until in --adjust")
-                .filter(any -> changedLater);
-        repository
-                .handIns()
-                .add(
-                        submission.name(),
-                        new HandInReceipt(Optional.of(due.local(commit.time())), false, Optional.of(note), remedy));
+    /** @param isInFolder whether the folder has the commit's files, which are then read from there */
+    private Version versionOf(Listed listed, boolean isInFolder) throws IOException {
+        Commit commit = listed.commit();
+        Submission code = isInFolder
+                ? repository.submission().named(repository.nameOf(commit.id().name()))
+                : repository.snapshot(commit);
+        return new Version(
+                code,
+                due.text(commit) + ", " + listed.reason(),
+                timeOf(commit),
+                due.lateDays(commit.time()),
+                accepted.all().size() == 1 || history.hasWork(commit),
+                origin.mayBeSolution(commit)
+                        ? Optional.of("a clone of another team has its code too")
+                        : Optional.empty());
+    }
+
+    /** A folder that a learner has sent, or that the instructor has edited, may have code that no commit has. */
+    private Version uncommittedVersion() {
+        return new Version(
+                repository.submission().named(repository.nameOf("folder")),
+                "the code in the folder, which is not committed",
+                timeOf(head),
+                due.lateDays(head.time()),
+                true,
+                Optional.empty());
+    }
+
+    private Optional<LocalDateTime> timeOf(Commit commit) {
+        return due.lastMinute().map(any -> due.local(commit.time()));
     }
 }

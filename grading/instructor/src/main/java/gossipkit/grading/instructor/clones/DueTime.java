@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.clones;
 
-import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.gradebook.handin.HandInTracker;
@@ -10,33 +9,38 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Computes how late a submission's commit is, in the time zone of the course's deadline.
  *
- * @param lastMinute the last minute that is on time; empty if no work can be late
+ * @param lastMinute the due time; empty if no work can be late
  */
-record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
+record DueTime(Optional<Deadline> deadline, LatePolicy policy, Optional<LocalDateTime> lastMinute) {
 
-    /** The first moment after the due time. */
+    /** The first moment at which work is late. */
     Instant end() {
-        return endAfter(Duration.ZERO);
+        return endAfter(policy.grace());
     }
 
-    Instant endOfGrace() {
-        return endAfter(policy().grace());
-    }
-
-    /** The first moment at which work gets no mark. */
-    Instant endOfLateDays() {
-        return policy().maxDays().map(days -> endAfter(Duration.ofDays(days))).orElse(Instant.MAX);
+    /** The first moment at which work has more late days than these. */
+    Instant endOfDay(long lateDays) {
+        return lateDays == Long.MAX_VALUE
+                ? Instant.MAX
+                : Collections.max(List.of(end(), endAfter(Duration.ofDays(lateDays))));
     }
 
     long lateDays(Instant time) {
         return lastMinute
-                .map(due -> policy().daysOf(HandInTracker.delay(due, local(time))))
+                .map(due -> policy.daysOf(HandInTracker.delay(due, local(time))))
                 .orElse(0L);
+    }
+
+    /** The same without any extension. */
+    DueTime ofCourse() {
+        return new DueTime(deadline, policy, deadline.map(Deadline::lastMinute));
     }
 
     String text(Commit commit) {
@@ -45,7 +49,7 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
 
     String text(Instant time) {
         return PlatformDate.text(local(time)) + " "
-                + deadlineWithZone().map(Deadline::zone).orElse("UTC");
+                + deadline.map(Deadline::zone).orElse("UTC");
     }
 
     LocalDateTime local(Instant time) {
@@ -58,15 +62,7 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
                 .orElse(Instant.MAX);
     }
 
-    private LatePolicy policy() {
-        return course.late().orElse(LatePolicy.DEFAULT);
-    }
-
     private ZoneId zone() {
-        return deadlineWithZone().flatMap(Deadline::zoneId).orElse(ZoneOffset.UTC);
-    }
-
-    private Optional<Deadline> deadlineWithZone() {
-        return course.due().filter(due -> due.zoneId().isPresent());
+        return deadline.flatMap(Deadline::zoneId).orElse(ZoneOffset.UTC);
     }
 }

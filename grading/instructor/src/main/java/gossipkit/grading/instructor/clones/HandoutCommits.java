@@ -10,7 +10,7 @@ import java.util.Set;
 final class HandoutCommits {
 
     /** A commit is the instructor's if at least this many clones have it. Fewer clones may belong to partners. */
-    private static final int CLONES_MIN = 5;
+    static final int CLONES_MIN = 5;
 
     private final CodeHistory history;
     private final SharedCommits shared;

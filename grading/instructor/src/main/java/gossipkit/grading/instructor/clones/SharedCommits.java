@@ -19,8 +19,8 @@ public final class SharedCommits {
     private final Map<String, Integer> checkoutsByCommit = new HashMap<>();
     private final Map<String, Set<String>> cloneNamesByCommit = new HashMap<>();
 
-    public SharedCommits(List<Submission> submissions) {
-        submissions.stream().filter(CloneFolder::isClone).forEach(clone -> {
+    public SharedCommits(List<Submission> clones) {
+        clones.forEach(clone -> {
             Set<Commit> checkedOut = historyOf(clone, git -> Set.of(git.head()));
             checkedOut.forEach(commit -> checkoutsByCommit.merge(commit.id().name(), 1, Integer::sum));
             recordClone(clone, checkedOut);

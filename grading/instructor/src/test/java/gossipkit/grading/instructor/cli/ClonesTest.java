@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClonesTest {
 
     private static final String COURSE = "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}";
+    private static final String STRICT = "deadline: 2027-03-01 23:59 CET";
     private static final String IN_TIME = "2027-03-01T14:59:59-08:00";
     private static final String EARLY = "2027-02-20T10:00:00Z";
     private static final String LATER = "2027-03-04T10:00:00Z";
@@ -57,17 +58,112 @@ class ClonesTest {
         git("ann", LATE, "gc", "-q");
         Path table = Files.writeString(folder.resolve("adjust.csv"), "name,until\nbob,2027-03-02\n");
 
-        assertThat(mark(COURSE, "--at-deadline", "--adjust=" + table))
-                .contains("check ann: graded commit " + git("ann", LATE, "rev-parse", "HEAD~")
-                        + " of 2027-03-01 23:59:59 CET; later commits, which are not graded: 1")
-                .doesNotContain("check bob");
+        assertThat(mark(COURSE, "--at-deadline", "--adjust=" + table)).contains("no notices");
+        assertThat(noteOn("ann"))
+                .isEqualTo("graded commit " + git("ann", LATE, "rev-parse", "HEAD~")
+                        + " of 2027-03-01 23:59:59 CET, the last one in time; your later code came too late to count");
         assertThat(marks()).containsExactly("60.0", "90.0");
         mark(COURSE);
         assertThat(marks()).containsExactly("60.0", "90.0");
     }
 
     @Test
-    void otherwiseTheWorkingTreeIsGradedAtTheTimeOfTheLastCommit() throws Exception {
+    void eachLearnerGetsTheBestMarkOfTheLastCommitsOfTheAllowedDays() throws Exception {
+        for (String name : List.of("ann", "bob", "cy")) {
+            commit(name, 100, EARLY);
+            commit(name, name.equals("ann") ? 88 : 40, IN_TIME);
+        }
+        commit("ann", 96, LATE);
+        commit("bob", 98, LATE);
+        commit("bob", 64, "2027-03-02T22:59:00Z");
+        commit("bob", 92, "2027-03-02T23:00:00Z");
+        commit("bob", 0, LATER);
+        commit("cy", 98, "2027-03-05T10:00:00Z");
+
+        assertThat(mark(COURSE.replace("{", "{maxDays: 3, "))).contains("no notices");
+        assertThat(marks()).containsExactly("88.0", "72.0", "40.0");
+        assertThat(noteOn("bob"))
+                .contains(git("bob", LATE, "rev-parse", "HEAD~"), "the last one of late day 2; no other accepted");
+    }
+
+    @Test
+    void noCommitIsGradedThatCannotWin() throws Exception {
+        commit("ann", 60, EARLY);
+        commit("ann", 92, IN_TIME);
+        assertThat(mark(COURSE)).contains("commits compared: 0.");
+
+        commit("ann", 100, LATE);
+        commit("ann", 98, LATER);
+        assertThat(mark(COURSE)).contains("commits compared: 1.");
+        assertThat(mark(STRICT)).contains("commits compared: 0.");
+        assertThat(marks()).containsExactly("92.0");
+    }
+
+    @Test
+    void withoutALatePolicyLaterCommitsDoNotCountAndGiveNoMarkByThemselves() throws Exception {
+        handOut("ann", "bob", "cy");
+        commit("ann", 60, IN_TIME);
+        commit("ann", 90, LATE);
+        commit("bob", 90, LATE);
+
+        assertThat(mark(STRICT))
+                .contains("1 notice", "no mark for bob: no work came in time", "set until or days in --adjust");
+        assertThat(marks()).containsExactly("60.0", "", "10.0");
+        assertThat(mark(STRICT, adjust("name,days,until\nann,,2027-03-02\nbob,1,\n")))
+                .contains("no notices");
+        assertThat(marks()).containsExactly("90.0", "80.0", "10.0");
+    }
+
+    @Test
+    void aCommitWithoutAScoreLeavesNoMarkOnlyIfItCouldWin() throws Exception {
+        commit("ann", 60, IN_TIME);
+        commit("bob", 92, IN_TIME);
+        for (String name : List.of("ann", "bob")) {
+            write(name + "/other/VersionedRegister.java", DownloadsTest.source("VersionedRegister", "int score = 7;"));
+            commitAll(name, LATE);
+        }
+
+        assertThat(mark(COURSE)).containsPattern("no mark for ann: commit .* may give the best mark, but has no score");
+        assertThat(marks()).containsExactly("", "92.0");
+    }
+
+    @Test
+    void aLateEditOfTheBonusCostsNothing() throws Exception {
+        write("ann/GossipProtocol.java", DownloadsTest.source("GossipProtocol", "int score = 90;"));
+        commitAll("ann", IN_TIME);
+        write("ann/AdvancedGossipProtocol.java", DownloadsTest.source("AdvancedGossipProtocol", "Helper helper;"));
+        write("ann/Helper.java", DownloadsTest.source("Helper", ""));
+        commitAll("ann", LATE);
+
+        assertThat(DownloadsTest.mark(CourseLabs.of("swim", COURSE), folder.resolve("in")))
+                .contains("no notices", "commits compared: 0.");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void daysOfOneMemberAcceptLateWorkForThatMemberAlone() throws Exception {
+        commit("owls", 60, IN_TIME);
+        commit("owls", 90, LATER);
+        Path roster = Files.writeString(folder.resolve("roster.csv"), "Name,Team\nAnn,owls\nBob,owls\n");
+        mark(STRICT, "--roster=" + roster, adjust("name,days\nBob,0\n"));
+
+        assertThat(marks()).containsExactly("60.0", "90.0");
+    }
+
+    @Test
+    void clonesNeedNoUploadInMoodlesWorksheet() throws Exception {
+        commit("lab-aberg", 80, IN_TIME);
+        Path sheet = Files.writeString(
+                folder.resolve("worksheet.csv"),
+                "Identifier,Full name,Email address,Status,Grade,Maximum grade\n"
+                        + "Participant 11,Ann Berg,aberg@uni.example,No submission - Assignment is overdue by: 2 days,,20\n");
+
+        assertThat(mark(COURSE, "--roster=" + sheet)).contains("no notices");
+        assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    void uncommittedCodeHasTheTimeOfTheLastCommit() throws Exception {
         commit("ann", 60, IN_TIME);
         commit("bob", 60, LATE);
         edit("bob", 90);
@@ -95,7 +191,7 @@ class ClonesTest {
                 .contains(
                         "0 marks written",
                         "empty: is empty",
-                        "late: has no commit before the deadline",
+                        "late: no work came in time",
                         "shallow: is a shallow clone",
                         "borrowed: is a shared clone",
                         "linked: has a link",
@@ -109,7 +205,7 @@ class ClonesTest {
         commit("ann", 70, LATE);
         addLateCommits("ann", 19_999);
 
-        assertThat(mark(COURSE, "--at-deadline")).contains("later commits, which are not graded: 20000");
+        mark(COURSE, "--at-deadline");
         assertThat(marks()).containsExactly("60.0");
 
         addLateCommits("ann", 1);
@@ -129,10 +225,14 @@ class ClonesTest {
     }
 
     @Test
-    void aRealTimeZoneIsNeededOnlyToDateCommits() throws Exception {
+    void aDeadlineForClonesNeedsARealTimeZoneUnlessFewFoldersHaveARepository() throws Exception {
         commit("ann", 60, IN_TIME);
+        assertThatThrownBy(() -> mark("deadline: 2027-03-01"))
+                .hasMessageContaining("needs a deadline with a time zone");
+        edit("bob", 70);
+        edit("cy", 80);
 
-        assertThat(mark("deadline: 2027-03-01 23:59 AoE")).contains("1 mark written");
+        assertThat(mark("deadline: 2027-03-01 23:59 AoE")).contains("3 marks written");
         for (String course : List.of("deadline: 2027-03-01 23:59 AoE", "deadline: 2027-03-01", "hints: 1")) {
             assertThatThrownBy(() -> mark(course, "--at-deadline"))
                     .hasMessageContaining("needs a deadline with a time zone");
@@ -164,8 +264,8 @@ class ClonesTest {
         write("ann/MyTest.java", DownloadsTest.source("MyTest", "@org.junit.jupiter.api.Test void test() {}"));
         commitAll("ann", LATER);
 
-        assertThat(mark(COURSE)).contains("1 day late");
-        assertThat(mark(COURSE + ", parts: {code: 90, tests: 10}")).contains("3 days late");
+        assertThat(mark(COURSE)).contains("1 day late", "commits compared: 2.");
+        assertThat(mark(COURSE + ", parts: {code: 10, tests: 90}")).contains("commits compared: 3.");
     }
 
     @Test
@@ -179,18 +279,19 @@ class ClonesTest {
 
         assertThat(mark(COURSE, "--at-deadline")).doesNotContain("commit ");
         commit("ann", 95, LATER);
-        assertThat(mark(COURSE, "--at-deadline")).contains("graded commit " + work, "from a branch that was merged");
+        mark(COURSE, "--at-deadline");
+        assertThat(noteOn("ann")).startsWith("graded commit " + work);
         assertThat(marks()).containsExactly("90.0");
     }
 
     @Test
-    void ifBothBranchesHadChangedTheCodeTheFirstCountsAndTheOtherIsListed() throws Exception {
-        String work = workOnABranch("ann");
+    void ifBothBranchesHadChangedTheCodeTheBetterCounts() throws Exception {
+        workOnABranch("ann");
         commit("ann", 60, EARLY);
         git("ann", LATE, "merge", "--no-edit", "-Xtheirs", "work");
 
-        assertThat(mark(COURSE, "--at-deadline")).contains("check ann: commit " + work, "is also on time");
-        assertThat(marks()).containsExactly("60.0");
+        assertThat(mark(COURSE, "--at-deadline")).contains("no notices");
+        assertThat(marks()).containsExactly("90.0");
     }
 
     @Test
@@ -198,10 +299,10 @@ class ClonesTest {
         workOnABranch("ann");
         commit("ann", 60, EARLY);
         git("ann", LATE, "merge", "--no-commit", "-Xtheirs", "work");
-        commit("ann", 95, LATE);
+        commit("ann", 98, LATE);
 
-        assertThat(mark(COURSE)).contains("check ann: the code first appears in a merge");
-        assertThat(marks()).containsExactly("85.0");
+        assertThat(mark(COURSE)).contains("check ann: late code first appears in a merge", "(other mark: 98.0)");
+        assertThat(marks()).containsExactly("90.0");
     }
 
     @Test
@@ -237,8 +338,8 @@ class ClonesTest {
         git("dag", LATE, "clone", "--depth=1", folder.resolve("in/ann").toUri().toString(), ".");
         git("eve.git", LATE, "init", "--bare");
 
-        assertThat(mark(COURSE)).contains("check dag: the code may be older");
-        assertThat(marks()).containsExactly("80.0", "80.0", "80.0", "80.0", "");
+        assertThat(mark(COURSE)).containsPattern("no mark for dag: .*is a shallow clone");
+        assertThat(marks()).containsExactly("80.0", "80.0", "80.0", "", "");
         mark(COURSE, "--at-deadline");
         assertThat(marks()).containsExactly("60.0", "60.0", "60.0", "", "");
     }
@@ -255,12 +356,13 @@ class ClonesTest {
     }
 
     @Test
-    void aWorkingTreeWithADamagedHistoryCountsAsOnTimeAndIsListed() {
+    void aWorkingTreeWithADamagedHistoryGetsNoMarkUntilItsDaysAreEntered() throws Exception {
         edit("ann", 60);
         write("ann/.git/HEAD", "?");
 
-        assertThat(mark(COURSE)).contains("check ann", "cannot be read");
-        assertThat(marks()).containsExactly("60.0");
+        assertThat(mark(COURSE)).contains("no mark for ann", "cannot be read");
+        mark(COURSE, adjust("name,days\nann,1\n"));
+        assertThat(marks()).containsExactly("50.0");
     }
 
     @Test
@@ -323,17 +425,13 @@ class ClonesTest {
     }
 
     @Test
-    void lateAndSharedWorkCountsIfTheUpdateRanInTheGradedClone() throws Exception {
+    void lateWorkThatTwoTeamsShareAndThatContinuesNoPunctualWorkGivesNoMark() throws Exception {
         handOut("ann", "bob");
         commit("ann", 90, LATE);
         git("bob", LATE, "pull", "../ann");
-        update("ann");
-        update("bob");
 
-        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
-        assertThat(marks()).containsExactly("80.0", "80.0");
-        mark(COURSE, "--at-deadline", adjust("name,until\nann,2027-03-09\n"));
-        assertThat(marks()).containsExactly("90.0", "10.0");
+        assertThat(mark(COURSE)).contains("2 notices", "a clone of another team has its code too");
+        assertThat(marks()).containsExactly("", "");
     }
 
     @Test
@@ -341,7 +439,7 @@ class ClonesTest {
         publishAnswerTo("ann", "bob", "cy", "dag", "eve");
         String[] own = {"10.0", "60.0", "100.0", "10.0", "10.0"};
 
-        assertThat(mark(COURSE)).contains("counts as the handout's").doesNotContain("cy:");
+        assertThat(mark(COURSE)).contains("no notices");
         assertThat(marks()).containsExactly(own);
         assertThat(mark(COURSE, "--at-deadline")).doesNotContain("not graded");
         assertThat(marks()).containsExactly(own);
@@ -350,14 +448,13 @@ class ClonesTest {
     }
 
     @Test
-    void anAnswerInFourClonesIsListedAndCostsNobodyTheirOwnMark() throws Exception {
+    void anAnswerInFourClonesLeavesNoMarkWhereItWouldWin() throws Exception {
         publishAnswerTo("ann", "bob", "cy", "dag");
 
-        assertThat(mark(COURSE)).contains("3 notices", "(other mark: 60.0); mark given: 90.0");
-        assertThat(marks()).containsExactly("90.0", "90.0", "100.0", "90.0");
-        assertThat(mark(COURSE.replace("10", "50")))
-                .contains("3 notices", "(other mark: 50.0); mark given: 60.0", "your earlier code");
-        assertThat(marks()).containsExactly("50.0", "60.0", "100.0", "50.0");
+        assertThat(mark(COURSE)).contains("3 notices", "(other mark: 60.0)");
+        assertThat(marks()).containsExactly("", "", "100.0", "");
+        mark(COURSE.replace("10", "50"));
+        assertThat(marks()).containsExactly("", "60.0", "100.0", "");
     }
 
     @Test
@@ -374,15 +471,14 @@ class ClonesTest {
     }
 
     @Test
-    void anAnswerInOneCloneIsListedWithTheMarkOfTheLateWorkBeforeIt() throws Exception {
+    void anAnswerInOneCloneCostsNoLateWorkBeforeIt() throws Exception {
         commit("ann", 10, EARLY);
         commit("ann", 100, LATE);
         commit("ann", 98, LATER);
-        mark(COURSE);
-        assertThat(marks()).containsExactly("68.0");
         update("ann");
+        mark(COURSE);
 
-        assertThat(mark(COURSE)).containsOnlyOnce("(other mark: 90.0); mark given: 68.0");
+        assertThat(marks()).containsExactly("90.0");
     }
 
     @ParameterizedTest
@@ -421,7 +517,8 @@ class ClonesTest {
         update("../handout");
         git("ann", LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
 
-        assertThat(mark(COURSE)).contains("(other mark: 68.0); mark given: 100.0");
+        assertThat(mark(COURSE)).contains("no notices");
+        assertThat(marks()).containsExactly("100.0");
     }
 
     @Test
@@ -487,7 +584,8 @@ class ClonesTest {
         git("bob", LATER, "clone", "../ann", ".");
         update("bob");
 
-        assertThat(mark(COURSE)).contains("(other mark: 88.0); mark given: 100.0");
+        mark(COURSE);
+
         assertThat(marks()).containsExactly("100.0", "100.0");
     }
 
@@ -517,7 +615,7 @@ class ClonesTest {
     }
 
     @Test
-    void replacedWorkIsListedWithBothMarksOnlyIfItIsBetter() throws Exception {
+    void worseLateWorkCostsNothing() throws Exception {
         for (String name : List.of("ann", "bob", "cy", "dag")) {
             commit(name, 60, IN_TIME);
         }
@@ -527,41 +625,28 @@ class ClonesTest {
         commit("dag", 90, LATER);
 
         assertThat(mark(COURSE.replace("{", "{maxDays: 2, "), adjust("name,points,reason\ncy,-2,style\n")))
-                .contains("(other mark: 58.0); mark given: 52.0")
-                .containsPattern("check dag: late code replaces .*other mark: 60.0")
-                .doesNotContain("check ann", "check bob");
+                .contains("no notices");
+        assertThat(marks()).containsExactly("80.0", "60.0", "58.0", "60.0");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "late code replaces",
-                "is on the branch",
-                "is also on time",
-                "within the grace",
-                "probably rebased",
-                "squash merge",
-                "before an update",
-                "counts as the handout's"
-            })
+    @ValueSource(strings = {"is on the branch", "probably rebased", "squash merge"})
     void aNoticesAdviceSettlesItAndTheNextWeekStillWorks(String finding) throws Exception {
-        String course = finding.contains("grace") ? COURSE.replace("{", "{grace: 15m, ") : COURSE;
-        String option = finding.matches(".*(also|grace).*") ? "--at-deadline" : "--late-cost=10";
         hideWorkWorth90("../ann", finding);
         collect("ann");
         Matcher advice = Pattern.compile(
-                        "check ann: .*" + finding + ".*(?:other mark: ([\\d.]+)|until in --adjust to ([^;]+))")
-                .matcher(mark(course, option));
+                        "check ann: .*" + finding + ".*?(?:other mark: ([\\d.]+)|until in --adjust to ([^;(]+))")
+                .matcher(mark(COURSE));
         assertThat(advice.find()).isTrue();
 
         String row = advice.group(1) == null ? "," + advice.group(2) : advice.group(1) + ",";
-        assertThat(mark(course, adjust("name,reason,mark,until\nann,agreed," + row)))
+        assertThat(mark(COURSE, adjust("name,reason,mark,until\nann,agreed," + row)))
                 .doesNotContain("check ann");
         assertThat(marks()).startsWith("90.0");
 
         commit("../ann", 96, "2027-03-08T10:00:00Z");
         git("ann", LATER, "pull");
-        assertThat(mark(course.replace("03-01", "03-08"), adjust("name,points,reason\nann,0,none")))
+        assertThat(mark(COURSE.replace("03-01", "03-08"), adjust("name,points,reason\nann,0,none")))
                 .doesNotContain("check ann");
         assertThat(marks()).startsWith("96.0");
     }
@@ -570,29 +655,11 @@ class ClonesTest {
         workOnABranch(repository);
         switch (finding) {
             case "is on the branch" -> commit(repository, 20, EARLY);
-            case "within the grace" -> commit(repository, 90, LATE);
             case "probably rebased" -> git(repository, LATE, "rebase", "--force-rebase", "HEAD", "work");
-            case "is also on time" -> {
-                commit(repository, 60, EARLY);
-                git(repository, LATE, "merge", "--no-edit", "-Xtheirs", "work");
-            }
-            case "squash merge" -> {
+            default -> {
                 git(repository, LATE, "merge", "--squash", "work");
                 git(repository, LATE, "commit", "--no-edit");
-            }
-            case "late code replaces", "before an update" -> {
-                git(repository, LATE, "merge", "work");
-                commit(repository, finding.contains("update") ? 100 : 20, LATE);
-                if (finding.contains("update")) {
-                    update(repository);
-                }
-            }
-            default -> {
-                git(repository, LATE, "merge", "work");
-                update(repository);
-                for (String partner : List.of("bob", "cy", "dag", "eve")) {
-                    git(partner, LATER, "clone", "../" + repository, ".");
-                }
+                git(repository, LATE, "branch", "-D", "work");
             }
         }
     }
@@ -671,13 +738,16 @@ class ClonesTest {
     }
 
     @Test
-    void anAnswerThatNoUpdateFollowsIsListedIfSeveralHavePulledIt() throws Exception {
-        handOut("ann", "bob");
+    void anAnswerThatFiveHavePulledOnALateDayEarnsNothingWithoutAnUpdateToo() throws Exception {
+        List<String> names = List.of("ann", "bob", "cy", "dag", "eve");
+        handOut(names.toArray(String[]::new));
         commit("../handout", 100, LATE);
-        git("ann", LATER, "pull");
-        git("bob", LATER, "pull");
+        for (String name : names) {
+            git(name, LATER, "pull");
+        }
 
-        assertThat(mark(COURSE)).contains("ann", "bob", "which another clone has too");
+        assertThat(mark(COURSE)).contains("no notices");
+        assertThat(marks()).hasSize(5).containsOnly("10.0");
     }
 
     @Test
@@ -704,8 +774,8 @@ class ClonesTest {
 
         String screen = mark(COURSE, "--at-deadline", "--late=" + table, adjust("name,until\ncy,2027-03-02\n"));
 
-        assertThat(marks()).containsExactly("100.0", "50.0", "80.0");
-        assertThat(screen).contains("check ann: graded commit").doesNotContain("does not count");
+        assertThat(marks()).containsExactly("100.0", "100.0", "80.0");
+        assertThat(screen).contains("no notices");
     }
 
     @Test
@@ -745,7 +815,7 @@ class ClonesTest {
 
         assertThat(mark(COURSE)).contains("is fetched, but not checked out");
         git("ann", LATE, "reset", "--hard", "FETCH_HEAD");
-        assertThat(mark(COURSE.replace("10", "30"))).contains("late code replaces commit " + punctual);
+        assertThat(mark(COURSE.replace("10", "30"))).containsPattern(punctual + ".* as after a forced push");
         git("ann", LATE, "checkout", punctual);
         assertThat(mark(COURSE)).doesNotContain("commit ");
         assertThat(marks()).containsExactly("60.0");
@@ -757,7 +827,7 @@ class ClonesTest {
         git("ann", LATE, "merge", "--squash", "work");
         git("ann", LATE, "commit", "--no-edit");
 
-        assertThat(mark(COURSE)).contains("had it on time");
+        assertThat(mark(COURSE)).contains("1 notice", "it is on the branch work");
         git("ann", LATE, "branch", "-D", "work");
         assertThat(mark(COURSE)).contains("first appears in a squash merge");
         assertThat(mark(COURSE, adjust("name,until\nann,2027-03-02 00:00\n"))).doesNotContain("commit ");
@@ -765,13 +835,13 @@ class ClonesTest {
     }
 
     @Test
-    void workWithinTheGraceIsListedOnlyWhereItIsLeftOut() throws Exception {
+    void workWithinTheGraceIsInTimeAtTheDeadlineToo() throws Exception {
         String course = COURSE.replace("{", "{grace: 15m, ");
         commit("ann", 60, IN_TIME);
         commit("ann", 90, LATE);
 
-        assertThat(mark(course)).doesNotContain("commit ");
-        assertThat(mark(course, "--at-deadline")).contains("is within the grace");
+        assertThat(mark(course, "--at-deadline")).contains("no notices");
+        assertThat(marks()).containsExactly("90.0");
     }
 
     @Test
@@ -863,6 +933,10 @@ class ClonesTest {
 
     private String mark(String course, String... options) {
         return DownloadsTest.mark(CourseLabs.of("versions", course), folder.resolve("in"), options);
+    }
+
+    private String noteOn(String clone) throws IOException {
+        return Files.readString(folder.resolve("out/" + clone + ".note"));
     }
 
     private Stream<String> marks() {

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -156,26 +157,22 @@ class DownloadsTest {
 
     @ParameterizedTest
     @CsvSource({"bergann_LATE_121_900_,liwei_122_901_", "Berg_Ann_ann_121/Late Submission - ,Li_Wei_wli_122/"})
-    void anUploadThatThePlatformCallsLateIsListed(String late, String onTime) throws Exception {
+    void anUploadThatThePlatformCallsLateGetsNoMarkUntilItsDaysAreEntered(String late, String onTime) throws Exception {
         handIn(late, onTime);
 
         assertThat(mark("Name\nAnn Berg\nWei Li\n".getBytes(StandardCharsets.UTF_8)))
-                .contains("check Ann Berg: late", "2 marks written")
-                .doesNotContain("Wei Li: late");
+                .contains("1 notice", "no mark for Ann Berg: the platform flags the work as late", "1 mark written");
+
+        Path days = Files.writeString(folder.resolve("late.csv"), "name,days\nAnn Berg,2\n");
+        assertThat(mark(LAB, zip(), "--late=" + days)).contains("2 days late", "2 marks written", "no notices");
     }
 
     @Test
-    void onceCanvasCallsAnUploadLateTheOthersNeedNoCheck() throws IOException {
-        byte[] roster = "Name\nAnn Berg\nWei Li\n".getBytes(StandardCharsets.UTF_8);
-        handIn("liwei_122_901_");
+    void aDownloadFromCanvasWithoutALateFlagNeedsNoCheck() throws IOException {
+        handIn("liwei_122_901_", "bergann_121_900_");
 
-        assertThat(mark(roster)).contains("check Wei Li: counts as on time");
-
-        handIn("bergann_LATE_121_900_");
-
-        assertThat(mark(roster))
-                .contains("check Ann Berg: counts as on time", "2 marks written")
-                .doesNotContain("check Wei Li");
+        assertThat(mark("Name\nAnn Berg\nWei Li\n".getBytes(StandardCharsets.UTF_8)))
+                .contains("no notices");
     }
 
     @Test
@@ -280,22 +277,33 @@ class DownloadsTest {
                             unpacked);
             opened.keep();
             Gradebook book = opened.gradebook();
-            List<Submission> all = new ArrayList<>(opened.submissions().all());
-            all.addAll(book.handIns().otherCode());
-            for (Submission one : all) {
-                try {
-                    String score =
-                            String.join("", one.read(lab).files().values()).replaceAll("\\D", "");
-                    book.enter(
-                            one.name(),
-                            MarkingScheme.Work.CODE,
-                            Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
-                } catch (Ungradable why) {
-                    book.withhold(one.name(), why.verdict() + " " + why.reason());
-                }
-            }
+            List<Submission> compared = new ArrayList<>();
+            Consumer<List<Submission>> compare = commits -> {
+                compared.addAll(commits);
+                commits.forEach(commit -> enter(commit, lab, book));
+            };
+            book.versions().choose(opened.submissions().all(), compare).forEach(one -> enter(one, lab, book));
+            compare.accept(book.otherCode());
             book.write(new OutputFolder(out));
-            return opened.submissions().naming() + "\n" + book.summary(out);
+            StringBuilder screen = new StringBuilder(opened.submissions().naming() + "\n" + book.summary(out));
+            opened.submissions()
+                    .all()
+                    .forEach(one -> book.handIns()
+                            .noteOn(one.name())
+                            .ifPresent(note -> OutputFolder.writeFile(out.resolve(one.folder() + ".note"), note)));
+            return screen.append("commits compared: ")
+                    .append(compared.size())
+                    .append(".\n")
+                    .toString();
+        }
+    }
+
+    private static void enter(Submission one, Lab lab, Gradebook book) {
+        try {
+            String score = String.join("", one.read(lab).files().values()).replaceAll("\\D", "");
+            book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
+        } catch (Ungradable why) {
+            book.withhold(one.name(), why.verdict() + " " + why.reason());
         }
     }
 }

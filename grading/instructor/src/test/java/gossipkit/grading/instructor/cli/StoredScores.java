@@ -17,6 +17,7 @@ import gossipkit.grading.report.marking.Score;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /** A batch with real options and files that grades nothing: each source says what it scores. */
@@ -39,12 +40,17 @@ public final class StoredScores {
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = given.open(order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
             opened.keep();
-            for (Submission one : opened.submissions().all()) {
+            Consumer<List<Submission>> grader = commits -> commits.forEach(commit -> {
+                screen.append("graded: ").append(commit.name()).append('\n');
+                enter(commit, lab, opened.gradebook());
+            });
+            for (Submission one :
+                    opened.gradebook().versions().choose(opened.submissions().all(), grader)) {
                 OutputFolder.writeFile(
                         out.resolve("reports").resolve(one.folder()).resolve("report.html"), "");
                 enter(one, lab, opened.gradebook());
             }
-            opened.gradebook().handIns().otherCode().forEach(other -> enter(other, lab, opened.gradebook()));
+            grader.accept(opened.gradebook().otherCode());
             opened.gradebook().write(new OutputFolder(out));
             screen.append(opened.gradebook().summary(out));
             opened.showChanges(screen::append);

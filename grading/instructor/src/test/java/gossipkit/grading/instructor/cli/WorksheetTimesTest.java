@@ -33,13 +33,13 @@ class WorksheetTimesTest {
             Date de remise;Date limite       | Remis;mardi 2 mars 2027, 23:59;9 mars 2027, 23:59 | 70.0 | 1 day late
             À remettre jusqu’au;Date limite  | Remis;mardi 2 mars 2027, 23:59;9 mars 2027, 23:59 | 70.0 | 1 day late
             Abgabetermin | Zur Bewertung abgegeben;Dienstag, 2. März 2027, 23:59  | 70.0 | 1 day late
-            Hand in by   | Submitted - 10 hours late;2 March 2027, 11:59 PM       | 80.0 | "Hand in by" may hold
+            Hand in by   | Submitted - 10 hours late;2 March 2027, 11:59 PM       | ''   | "Hand in by" may hold
             Hand in by   | Submitted - 1 day 10 hours late;2027-03-01 23:59       | 60.0 | 2 days late
             Opens        | Submitted;1 February 2027, 9:00 AM                     | 60.0 | 2 days late
-            Due date     | Submitted;05/03/27                                     | 80.0 | "Due date" may hold
-            Due date     | Submitted - Extension granted until: 05/03/27;         | 80.0 | "Status" may hold
+            Due date     | Submitted;05/03/27                                     | ''   | "Due date" may hold
+            Due date     | Submitted - Extension granted until: 05/03/27;         | ''   | "Status" may hold
             """)
-    void aDueDateIsReadOrPreventsADeduction(String headers, String cells, String mark, String screen) {
+    void aDueDateIsReadOrPreventsAMark(String headers, String cells, String mark, String screen) {
         upload("Ann", 80);
 
         assertThat(mark(headers, row(cells, "3 March 2027, 10:00 AM"))).contains(screen);
@@ -112,13 +112,13 @@ class WorksheetTimesTest {
     }
 
     @Test
-    void moodlesStatusAloneCostsNothingAfterAnExtension() throws IOException {
+    void moodlesStatusAloneGivesNoMarkAfterAnExtension() throws IOException {
         upload("Ann", 80);
         Path table = Files.writeString(folder.resolve("adjust.csv"), "name,until\nAnn,2027-03-09\n");
 
         assertThat(mark("Group", row("Submitted - 2 days late;", "-"), "--adjust=" + table))
-                .contains("hand-in time is unknown");
-        assertThat(marks()).containsExactly("80.0");
+                .contains("its late days are unknown");
+        assertThat(marks()).containsExactly("");
     }
 
     @Test

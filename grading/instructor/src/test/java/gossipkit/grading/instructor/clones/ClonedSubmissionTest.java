@@ -6,16 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.gradebook.handin.HandInTracker;
-import gossipkit.grading.gradebook.handin.SubmissionAuthors;
+import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.handin.SubmissionDownload;
-import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.gradebook.platform.RowLearnerMatcher;
+import gossipkit.grading.report.marking.MarkingScheme;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -46,11 +44,13 @@ class ClonedSubmissionTest {
     void aBugOfTheKitIsTheGradersFaultWithItsMessage(boolean atDeadline) throws IOException {
         checkOut("tree " + store(Constants.OBJ_TREE, "") + SIGNED);
 
-        // The missing tracker stands for a bug.
+        // The missing record of shared commits stands for a bug.
+        checkOut(
+                "tree " + store(Constants.OBJ_TREE, "") + "\nparent " + Files.readString(git.resolve("HEAD")) + SIGNED);
         Ungradable why = refusal(null, atDeadline);
 
         assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(why.reason()).contains(".handIns").doesNotContain("clone it again");
+        assertThat(why.reason()).contains("SharedCommits").doesNotContain("clone it again");
     }
 
     @ParameterizedTest
@@ -58,7 +58,7 @@ class ClonedSubmissionTest {
     void aDamagedCommitOrTreeIsTheSubmissionsDefect(String commit) throws IOException {
         checkOut(commit.formatted(store(Constants.OBJ_TREE, "100644 cut short")));
 
-        Ungradable why = refusal(emptyTracker(), false);
+        Ungradable why = refusal(new SharedCommits(List.of()), false);
 
         assertThat(why.verdict()).isEqualTo(Verdict.UNREADABLE);
         assertThat(why.reason()).contains("the repository cannot be read", "clone it again");
@@ -74,25 +74,19 @@ class ClonedSubmissionTest {
                 Files.createDirectories(git.resolve("objects/aa")).resolve(forged.substring(2)));
         Files.writeString(git.resolve("HEAD"), forged);
 
-        assertThat(refusal(emptyTracker(), false).reason()).contains("its own ancestor");
+        assertThat(refusal(new SharedCommits(List.of()), false).reason()).contains("its own ancestor");
     }
 
-    private HandInTracker emptyTracker() {
-        Roster nobody = Roster.of(List.of());
-        SubmissionAuthors authors = new SubmissionAuthors(nobody, List.of(), SubmissionDownload.ofEntry(git));
-        Adjustments none = new Adjustments(table -> new RowLearnerMatcher(nobody, table, authors::matchOf));
-        return new HandInTracker(nobody, authors, none, LatePolicy.DEFAULT);
-    }
-
-    private Ungradable refusal(HandInTracker handIns, boolean atDeadline) {
+    private Ungradable refusal(SharedCommits shared, boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
-        Submission read = new ClonedSubmission(
-                        bare,
-                        lab.terms(),
-                        new GradedCodeHasher(lab, true, false),
-                        handIns,
-                        new SharedCommits(List.of()))
-                .read(atDeadline);
+        Gradebook empty = new Gradebook(
+                Roster.of(List.of()),
+                Optional.empty(),
+                List.of(),
+                SubmissionDownload.ofEntry(git),
+                Schemes.plain(MarkingScheme.Work.CODE));
+        GradedCodeHasher code = new GradedCodeHasher(lab, true, false);
+        Submission read = new ClonedSubmission(bare, lab.terms(), atDeadline, code, empty, shared).read();
         return assertThrows(Ungradable.class, () -> read.read(lab));
     }
 

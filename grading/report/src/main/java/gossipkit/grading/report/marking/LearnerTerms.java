@@ -54,12 +54,12 @@ public final class LearnerTerms {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
     }
 
-    /** The terms for another version of the submission. Days that the instructor entered override daysLate. */
-    public LearnerTerms forVersion(long daysLate) {
+    /** The terms for one version of the submission, without a mark that the instructor has set. */
+    public LearnerTerms withLateDays(BigDecimal days) {
         LearnerTerms other = new LearnerTerms();
         other.corrections.addAll(corrections);
         other.parts.putAll(parts);
-        other.lateDays = hasTypedDays ? lateDays : Optional.of(BigDecimal.valueOf(daysLate));
+        other.lateDays = Optional.of(days);
         return other;
     }
 }

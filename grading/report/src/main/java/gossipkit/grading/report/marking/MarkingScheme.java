@@ -170,7 +170,8 @@ public record MarkingScheme(
             }
             return Points.ZERO;
         }
-        terms.handInTime.ifPresent(time -> account.add("hand-in time: " + time.toLocalDate() + " " + time.toLocalTime()));
+        terms.handInTime.ifPresent(
+                time -> account.add("hand-in time: " + time.toLocalDate() + " " + time.toLocalTime()));
         BigDecimal days = terms.lateDays.orElseThrow();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);

@@ -1,0 +1,29 @@
+package gossipkit.grading.gradebook.versions;
+
+import gossipkit.grading.report.marking.LearnerTerms;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The different versions of one clone, and which of them the course accepts.
+ *
+ * @param all in the order of their days
+ * @param newest the one with the code that the learner wrote last, however late that was
+ * @param daysAllowed how many late days the course accepts
+ */
+public record CloneVersions(List<Version> all, Version newest, long daysAllowed) {
+
+    /**
+     * The late days that a version costs a learner; empty if it is not accepted. Days that the instructor has given
+     * date the newest code, and no other version costs more.
+     */
+    Optional<BigDecimal> lateDaysOf(Version version, LearnerTerms terms) {
+        BigDecimal byDate = BigDecimal.valueOf(version.lateDays());
+        Optional<BigDecimal> given = terms.lateDays.filter(any -> terms.hasTypedDays || terms.isLate());
+        if (given.isEmpty()) {
+            return Optional.of(byDate).filter(any -> version.lateDays() <= daysAllowed);
+        }
+        return version.equals(newest) ? given : given.map(byDate::min);
+    }
+}
