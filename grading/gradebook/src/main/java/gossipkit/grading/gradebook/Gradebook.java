@@ -343,6 +343,9 @@ public final class Gradebook {
         }
 
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
+        UploadRecord uploads = new UploadRecord(out.path());
+        boolean recordsUploads = importFile.isPresent() || uploads.exists();
+        out.delete(UploadRecord.FILE); // If this run is killed, the next one recovers the record.
         out.delete(IMPORT);
         PlatformUpload.delete(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
@@ -350,6 +353,9 @@ public final class Gradebook {
         out.write(MARKS, table.toString());
         importFile.ifPresent(file -> out.write(IMPORT, file.text(written)));
         uploadOf(results).ifPresent(upload -> upload.write(out.path()));
+        if (recordsUploads) {
+            uploads.write();
+        }
     }
 
     /** The total, the notices, and what to open and upload in that folder, in lines for the screen. */

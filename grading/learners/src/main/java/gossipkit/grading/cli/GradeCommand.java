@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,7 +164,7 @@ final class GradeCommand extends Subcommand {
             grade = TestsOnlyGrade.of(lab, path, seedOption.seed().forOwnTests(), sandbox, progress);
         }
         Map<String, String> files = grade.files(new MarkCoverage(lab.terms(), true, false).omissions());
-        folder.ifPresent(target -> files.forEach(target::write));
+        folder.ifPresent(target -> target.writeReports(files));
         terminal.print(files.get(json ? "tests.json" : "tests.txt"));
         return grade.status();
     }
@@ -177,15 +178,16 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
-        ReportFiles.ofGrade(report, subject.localArgument(), hintSteps).forEach(folder::write);
+        Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, subject.localArgument(), hintSteps));
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
             List<String> sources = report.files().stream()
                     .flatMap(files -> Stream.concat(Stream.of(files.graded()), files.helpers().stream()))
                     .map(file -> searched.isEmpty() ? file : searched + "/" + file)
                     .toList();
-            folder.write("annotations.txt", new Annotations(report, sources).text());
+            reports.put("annotations.txt", new Annotations(report, sources).text());
         }
+        folder.writeReports(reports);
     }
 
     private static Item item(Lab lab, String id) {

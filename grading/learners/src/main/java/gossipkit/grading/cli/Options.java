@@ -65,8 +65,7 @@ public final class Options {
         @Option(
                 names = "--show-hidden",
                 description =
-                        "For instructors: show hidden checks in full. Without it, reports show only their results."
-                                + " A batch remembers it for its results folder, until you give --forget show-hidden.")
+                        "For instructors: show hidden checks in full, in this run only. Without it, reports show only their results.")
         private boolean shown;
 
         public boolean shown() {

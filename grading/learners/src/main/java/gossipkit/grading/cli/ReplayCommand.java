@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.PrintedOutput;
@@ -96,6 +97,7 @@ final class ReplayCommand extends Subcommand {
         if (call.isPresent() && debugPort.isEmpty()) {
             throw new UsageError("--call tells a debugger where to stop: add --debug-port 5005");
         }
+        Optional.ofNullable(html).ifPresent(OwnFiles::require);
         Seed chosen = seed.seed();
         target = ReplayTarget.of(
                 new LabChoice(equipment, terminal.err()),

@@ -55,12 +55,12 @@ class CourseRegradeTest {
         importTwice();
         write("course/checks/sets/Sizes.java", "package gossipkit.tests.sets.hidden; class Sizes {}");
         write("course/course.yaml", "labs: {sets: {passMark: 40}}");
-        assertThat(kit(batch)).contains(NOTHING).doesNotContain("show the hidden checks");
+        assertThat(kit(batch)).contains(NOTHING);
 
         write(
                 "course/checks/versions/SelfMergeChecks.java",
                 Files.readString(folder.resolve("course/checks/README.md")).split("```(java)?\n")[1]);
-        assertThat(kit(batch)).contains(UPDATING, "show the hidden checks");
+        assertThat(kit(batch)).contains(UPDATING);
         assertThat(folder.resolve("class-grades/reports/tired/report.txt"))
                 .content()
                 .contains("sixty");

@@ -51,6 +51,7 @@ class GradebookKitTest {
         String check = report.at("/shared/0/check").asText();
 
         handIn("solution:versions", "class/Grace Hopper_22_assignsubmission_file/%s.java");
+        write("new/batch.lock", "");
         write("new/exports.json", Files.readString(folder.resolve("old/exports.json")));
         batch(
                 "new",

@@ -13,6 +13,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.MarkRecord;
+import gossipkit.grading.gradebook.UploadRecord;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
@@ -102,6 +103,7 @@ class ResultsMigrationTest {
         assertThat(MarkRecord.read(out).orElseThrow().marks()).isNotEmpty();
         Schemas.assertValid(out.resolve(MarkRecord.FILE));
         Schemas.assertValid(out.resolve(ResultsFormat.FILE));
+        assertThat(UploadRecord.UPLOADS).filteredOn(before::containsKey).allMatch(new UploadRecord(out)::has);
         if (before.containsKey(Gradebook.IMPORT)) {
             Schemas.assertValid(out.resolve("exports.json"));
         }
@@ -120,7 +122,7 @@ class ResultsMigrationTest {
         assertThat(added).isNotEmpty();
         for (String record : added) {
             Path out = recorded.unpack(Files.createTempDirectory(folder, "stopped"));
-            Path temporary = out.resolve(record + ".tmp");
+            Path temporary = out.resolve(record + OutputFolder.UNFINISHED);
             OutputFolder.writeFile(temporary.resolve("in-the-way"), "");
             assertThatThrownBy(() -> recorded.migrate(out)).hasMessageContaining(record.replaceAll(".*/", ""));
             assertThat(out.resolve(ResultsFormat.FILE)).as(record).doesNotExist();

@@ -8,11 +8,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
 /** Where reports go: each file appears whole or not at all. */
 public final class OutputFolder {
+
+    /** Ends the name of a file or folder until it is whole. No user's file has such a name. */
+    public static final String UNFINISHED = ".gossipkit.tmp";
 
     private final Path folder;
 
@@ -30,6 +36,26 @@ public final class OutputFolder {
         if (!Files.isWritable(folder)) {
             throw unwritable(folder, new AccessDeniedException(folder.toString()));
         }
+    }
+
+    /**
+     * A folder for marks or secrets. If it is new, only this user can open it. Otherwise it keeps its permissions.
+     *
+     * @throws UsageError if it cannot be made or written to
+     */
+    public static OutputFolder ownerOnly(Path folder) {
+        if (Files.notExists(folder)) {
+            Path target = folder.toAbsolutePath().normalize();
+            try {
+                if (target.getParent() != null && Files.notExists(target.getParent())) {
+                    Files.createDirectories(target.getParent());
+                }
+                Files.createDirectories(target, OwnerOnlyPermissions.folder());
+            } catch (IOException e) {
+                throw unwritable(folder, e);
+            }
+        }
+        return new OutputFolder(folder);
     }
 
     /** Where it is. */
@@ -89,7 +115,7 @@ public final class OutputFolder {
         Path file = folder.resolve(name);
         try {
             // Not createTempFile: its files are for their owner only, and reports are for others to read.
-            Path unfinished = folder.resolve(name + ".tmp");
+            Path unfinished = folder.resolve(name + UNFINISHED);
             try {
                 Files.deleteIfExists(unfinished);
                 content.accept(unfinished);
@@ -100,6 +126,19 @@ public final class OutputFolder {
         } catch (IOException e) {
             throw unwritable(file, e);
         }
+    }
+
+    /**
+     * Writes the reports on one submission, the text of each by its name.
+     *
+     * @throws UsageError if one of the names is taken by somebody else's file; then nothing is written
+     */
+    public void writeReports(Map<String, String> files) {
+        String record = files.containsKey("report.json") ? "report.json" : "tests.json";
+        OwnFiles.require(folder, List.of(record), files.keySet());
+        Stream.concat(Stream.of(record), files.keySet().stream())
+                .distinct()
+                .forEach(name -> write(name, files.get(name)));
     }
 
     /**

@@ -15,9 +15,17 @@ public final class OwnerOnlyPermissions {
     }
 
     public static FileAttribute<?>[] file() {
+        return of("rw-------");
+    }
+
+    static FileAttribute<?>[] folder() {
+        return of("rwx------");
+    }
+
+    private static FileAttribute<?>[] of(String permissions) {
         return isSupported()
                 ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
                 }
                 : new FileAttribute<?>[0];
     }

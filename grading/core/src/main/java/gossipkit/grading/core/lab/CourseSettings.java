@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -67,6 +68,11 @@ public final class CourseSettings {
     /** The course's name without any lab's settings, for reports to which no deadline applies. */
     public CourseTerms terms() {
         return CourseTerms.named(name);
+    }
+
+    /** The names of the labs that the file lists. */
+    Set<String> labs() {
+        return configuredLabs.keySet();
     }
 
     public Lab applyTo(Lab original) {

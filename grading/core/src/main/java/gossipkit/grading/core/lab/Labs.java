@@ -164,6 +164,18 @@ public final class Labs {
                 .toList();
     }
 
+    /** The names of the labs for which the course has settings, checks or a folder. None without a course. */
+    public static List<String> namesOfCourse() {
+        Stream<String> withFiles = ActiveCourse.folder().stream()
+                .flatMap(course -> Stream.of(course.labs(), course.checks(), course.visibleChecks()))
+                .flatMap(folder -> CourseFolder.labsIn(folder).stream());
+        return Stream.concat(settings().labs().stream(), withFiles)
+                .filter(Labs::has)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Without those of a course folder. Each has a folder beside the checks of the others. */
     public static synchronized List<String> namesOfKit() {
         if (namesOfKit == null) {

@@ -41,7 +41,6 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         PLATFORM("The platform may store another mark", Answer.NONE),
         CHANGE("The upload changes a mark", Answer.NONE),
         COMMENT("The upload affects your comment", Answer.NONE),
-        HIDDEN_CHECKS("Reports show hidden checks", Answer.NONE),
         INCOMPLETE_REPORT("The cohort report is incomplete", Answer.NONE);
 
         private final String title;

@@ -1,6 +1,7 @@
 package gossipkit.grading.importer.suggest;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.CourseFolder;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The tests that {@link TestSuggester} proposes for an imported lab, and what its search could not cover.
@@ -58,9 +60,19 @@ public record SuggestionResult(
     public void write(Path folder) {
         OutputFolder out = new OutputFolder(folder);
         files.forEach((path, text) -> OutputFolder.writeFile(folder.resolve(path), text));
-        CourseFolder.files(folder).stream()
+        testsIn(folder).filter(path -> !files.containsKey(path)).forEach(out::delete);
+    }
+
+    /** Refuses a folder in which {@link #write} would replace or delete a test that the kit has not generated. */
+    public static void requireOwnFiles(Path folder) {
+        testsIn(folder)
+                .map(folder::resolve)
+                .forEach(test -> OwnFiles.require(test, file -> OwnFiles.begins(file, ".*/\\*\\* Generated tests\\.")));
+    }
+
+    private static Stream<String> testsIn(Path folder) {
+        return CourseFolder.files(folder).stream()
                 .map(file -> PathOrder.nameIn(folder, file))
-                .filter(path -> TestFile.NAME.matcher(path).matches() && !files.containsKey(path))
-                .forEach(out::delete);
+                .filter(TestFile.NAME.asMatchPredicate());
     }
 }

@@ -202,7 +202,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     }
 
     private void write(Map<String, String> files) {
-        files.forEach(new OutputFolder(out)::write);
+        new OutputFolder(out).writeReports(files);
         terminal.print(files.get("report.txt"));
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -162,6 +163,8 @@ public final class BatchPipeline implements AutoCloseable {
         StaleReports.setAside(order.out(), written, notices);
         StaleReports.setAside(
                 order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
+        StaleReports.hide(
+                order, () -> order.view().names(CheckCatalogue.of(order.lab())).keySet());
         reports.finish(out);
     }
 

@@ -4,15 +4,10 @@ import gossipkit.grading.core.base.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * Where a results folder keeps the options of one lab, a file for each. Each lab has its own, since downloads of two
- * labs often share a name and so a results folder.
- *
- * @param firstLab the lab that the results folder was first used for
- */
-public record OptionsFolder(Path path, String firstLab) {
-
+/** Where a results folder keeps its options, a file for each. */
+public record OptionsFolder(Path path) {
     public static final String NAME = "terms";
 
     /** Names the lab that the options are for. */
@@ -26,15 +21,18 @@ public record OptionsFolder(Path path, String firstLab) {
 
     public static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
-    public static OptionsFolder of(Path out, String lab) {
-        OptionsFolder top = new OptionsFolder(out.resolve(NAME), lab);
-        String firstLab = top.has(LAB) ? TextFile.read(top.fileOf(LAB)).strip() : lab;
-        return firstLab.equals(lab) ? top : new OptionsFolder(top.path.resolve(lab), firstLab);
+    public static OptionsFolder in(Path out) {
+        return new OptionsFolder(out.resolve(NAME));
     }
 
     /** The file for an option that is no table. */
     public Path fileOf(String option) {
         return path.resolve(option + ".txt");
+    }
+
+    /** The value of an option that is no table. */
+    public Optional<String> text(String option) {
+        return has(option) ? Optional.of(TextFile.read(fileOf(option)).strip()) : Optional.empty();
     }
 
     public boolean has(String option) {

@@ -2,11 +2,15 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Moves earlier batches' reports aside in a results folder, so that nobody takes them for current results. */
 final class StaleReports {
@@ -38,6 +42,33 @@ final class StaleReports {
         } catch (IOException e) {
             throw OutputFolder.unwritable(reports, e);
         }
+    }
+
+    /**
+     * Moves the reports that were set aside, and that show a hidden check, to where only the instructor can read them.
+     *
+     * @param hiddenChecks the ids of the lab's hidden checks
+     */
+    static void hide(BatchOrder order, Supplier<Set<String>> hiddenChecks) {
+        Path aside = order.out().resolve(ASIDE);
+        try {
+            for (Path folder : CourseFolder.entries(aside)) {
+                Path report = folder.resolve("report.json");
+                if (Files.exists(report) && namesAny(report, hiddenChecks.get())) {
+                    Files.move(
+                            folder,
+                            unusedPath(
+                                    Files.createDirectories(order.privateOut().resolve(ASIDE)), folder));
+                }
+            }
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(aside, e);
+        }
+    }
+
+    private static boolean namesAny(Path report, Set<String> checks) throws IOException {
+        String json = TextFile.decode(Files.readAllBytes(report));
+        return checks.stream().anyMatch(id -> json.contains('"' + id + '"'));
     }
 
     /** Whether the folder has one of the names. Some file systems ignore case. */

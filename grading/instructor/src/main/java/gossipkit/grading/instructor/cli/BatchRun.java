@@ -14,10 +14,7 @@ import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.exam.TestsClassReport;
 import gossipkit.grading.report.marking.MarkingScheme;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -46,15 +43,6 @@ final class BatchRun {
         this.submissions = opened.submissions();
         this.gradebook = opened.gradebook();
         this.opened = opened;
-    }
-
-    /** Refuses a folder with marks of code for a batch of tests, or the reverse: they would be overwritten. */
-    static void requireOwnFolder(Path out, boolean tests) {
-        boolean holdsTests = Files.exists(out.resolve(TestsClassReport.FOUND));
-        if (Files.exists(out.resolve("grades.csv")) && holdsTests != tests) {
-            throw new UsageError(
-                    out + " has the grades of " + (holdsTests ? "tests" : "code") + ": name another folder with --out");
-        }
     }
 
     /** Refuses options that do not apply. {@code tests}: grades only tests; {@code testsPart}: tests and code. */

@@ -4,6 +4,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.search.Submission;
@@ -21,10 +22,12 @@ import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -55,14 +58,20 @@ final class CourseOptions {
     Course course(Equipment equipment, BatchOrder order, GradebookOptions.Opened opened) {
         Lab lab = order.lab();
         CheckCatalogue catalogue = equipment.checks().apply(lab);
-        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(catalogue);
-        List<String> checks = catalogue.base().stream()
-                .map(check -> names.getOrDefault(check.id(), check.id()))
-                .toList();
+        // A hidden check has two names, and the comments may be from a report that showed the other one.
+        Map<String, String> shownNames = new HashMap<>();
+        new LearnersView(false, true).names(catalogue).forEach((id, masked) -> {
+            shownNames.put(id, order.hiddenChecks() ? id : masked);
+            shownNames.put(masked, shownNames.get(id));
+        });
+        List<String> checks =
+                catalogue.base().stream().map(CheckInfo::id).collect(Collectors.toCollection(ArrayList::new));
+        checks.addAll(shownNames.keySet());
         Comments said = opened.terms()
                 .table("comments", comments, Comments.LAYOUT)
                 .map(table -> table.reportIgnored(opened.terms()::tell))
-                .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
+                .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks))
+                        .renamed(shownNames))
                 .orElse(Comments.NONE);
         List<SubjectSources> known = new ArrayList<>();
         new OptionalSteps(opened.gradebook())

@@ -82,7 +82,7 @@ final class GradeTestsCommand extends Subcommand {
     protected ExitStatus execute() {
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
-        folder.ifPresent(files -> new OwnTestsFiles(report, List.of()).write(files));
+        folder.ifPresent(files -> files.writeReports(new OwnTestsFiles(report, List.of()).contents()));
         show(report);
         return ExitStatus.of(
                 report.verdict(),

@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.ExportRecord;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.ImportFile;
+import gossipkit.grading.gradebook.UploadRecord;
 import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.platform.Roster;
@@ -91,18 +92,21 @@ final class GradebookOptions {
             paramLabel = "OPTION",
             split = ",",
             description =
-                    "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,show-hidden.")
+                    "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,late.")
     private List<String> forgotten = new ArrayList<>();
 
-    /** Brings that results folder to today's format, and returns the warnings. */
+    /** Checks that the run may use that results folder, brings it to today's format, and returns the warnings. */
     List<String> migrate(Path out, Lab lab, Work work) {
-        return ResultsMigration.run(out, lab, work, column);
+        new ResultsFolder(out, work).requireUsableFor(lab);
+        List<String> warnings = ResultsMigration.run(out, lab, work, column);
+        new UploadRecord(out).requireOwnFiles();
+        return warnings;
     }
 
     /** Migrates that results folder, and returns what it keeps, less what this run drops. */
     KeptOptions terms(Path out, Lab lab, Work work, Consumer<String> notices) {
         List<String> warnings = migrate(out, lab, work);
-        KeptOptions kept = new KeptOptions(out, lab, notices);
+        KeptOptions kept = new KeptOptions(new ResultsFolder(out, work), lab, notices);
         warnings.forEach(kept::warn);
         forgotten.forEach(kept::forget);
         return kept;
@@ -117,7 +121,7 @@ final class GradebookOptions {
 
         /** Saves the format and the options before grading begins, so that an interrupted run loses neither. */
         void keep() {
-            BatchLock lock = new BatchLock(new OutputFolder(terms.out()).path());
+            BatchLock lock = new BatchLock(OutputFolder.ownerOnly(terms.out()).path());
             try (lock) {
                 ResultsFormat.write(terms.out());
                 terms.save();

@@ -40,6 +40,7 @@ final class HiddenSeedCommand extends Subcommand {
     }
 
     private void write(String secret) {
+        HandoutGuard.requireOutside(out);
         try {
             Files.writeString(Files.createFile(out, OwnerOnlyPermissions.file()), secret + "\n");
         } catch (FileAlreadyExistsException e) {

@@ -95,7 +95,7 @@ final class HuntCommand extends Subcommand {
         }
         int inKit = Bug.all(equipment.kit(), Labs.whole(lab.id())).size();
         gradebook.migrate(folder, lab, MarkingScheme.Work.HUNT).forEach(terminal::notice);
-        ResultsFormat.write(folder);
+        ResultsFormat.write(OutputFolder.ownerOnly(folder).path());
         int now = hunt.deal(roster, bugs, seed.value());
         lab.terms().course().ifPresent(this::say);
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
@@ -110,12 +110,10 @@ final class HuntCommand extends Subcommand {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
         Lab lab = hunt.task().lab();
-        GradebookOptions.Opened opened = gradebook.open(
-                lab,
-                MarkingScheme.Work.HUNT,
-                submissions,
-                gradebook.terms(folder, lab, MarkingScheme.Work.HUNT, terminal::notice),
-                Optional.empty());
+        KeptOptions kept = gradebook.terms(folder, lab, MarkingScheme.Work.HUNT, terminal::notice);
+        kept.seed(Optional.of(seed));
+        GradebookOptions.Opened opened =
+                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, kept, Optional.empty());
         opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();

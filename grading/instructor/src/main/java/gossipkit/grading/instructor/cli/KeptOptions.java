@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Options;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
@@ -26,7 +25,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Saves the batch options that change marks or what reports reveal in the results folder, one file each. A later run
@@ -50,13 +48,12 @@ final class KeptOptions {
             "late-from-roster",
             OptionsFolder.NOTES,
             "roster",
-            "seed",
-            "show-hidden");
+            "seed");
 
     private static final List<String> TABLES_NAMING_LEARNERS = List.of("adjust", "late", "groups");
     private static final List<String> ADJUSTMENT_TABLES = List.of("adjust", "late");
 
-    private final Path out;
+    private final ResultsFolder results;
     private final OptionsFolder folder;
     private final Consumer<String> notices;
     private final Map<String, byte[]> filesToWrite = new TreeMap<>();
@@ -65,19 +62,12 @@ final class KeptOptions {
     private final LastRun lastRun;
     private final UnknownNamePolicy unknownNames = new UnknownNamePolicy(this::warn);
 
-    /** Warns that reports show the hidden checks. That cannot be undone, so this warning comes last. */
-    private Optional<String> leakWarning = Optional.empty();
-
-    KeptOptions(Path out, Lab lab, Consumer<String> notices) {
-        this.out = out;
+    KeptOptions(ResultsFolder results, Lab lab, Consumer<String> notices) {
+        this.results = results;
         this.notices = notices;
-        this.folder = OptionsFolder.of(out, lab.id());
+        this.folder = OptionsFolder.in(results.out());
         put(OptionsFolder.LAB, lab.id());
-        if (!folder.firstLab().equals(lab.id())) {
-            warn(out + " was first used for the lab " + folder.firstLab() + ". Its options do not apply to " + lab
-                    + ", and its reports and marks are replaced. Give each lab its own folder with --out");
-        }
-        this.lastRun = new LastRun(out, lab);
+        this.lastRun = new LastRun(results.out(), lab);
         text(OptionsFolder.MATCHED_NAMES).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
     }
 
@@ -89,9 +79,9 @@ final class KeptOptions {
         return lastRun;
     }
 
-    /** @throws UsageError if no folder keeps such an option */
+    /** @throws UsageError if no folder keeps such an option, unless it is show-hidden, which each run forgets */
     void forget(String option) {
-        if (!NAMES.contains(option)) {
+        if (!NAMES.contains(option) && !option.equals("show-hidden")) {
             throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
         }
         String stem = option.equals("hidden-seed") ? "seed" : option;
@@ -105,7 +95,7 @@ final class KeptOptions {
     }
 
     Path out() {
-        return out;
+        return results.out();
     }
 
     void tell(String notice) {
@@ -120,8 +110,7 @@ final class KeptOptions {
 
     /** Repeats what may have changed the marks by accident, since the summary pushes it off the screen. */
     void repeatWarnings() {
-        Stream.concat(warnings.stream(), leakWarning.stream())
-                .forEach(warning -> tell("before you use these marks: " + warning));
+        warnings.forEach(warning -> tell("before you use these marks: " + warning));
     }
 
     /** The table that the option names, or else the kept one. An unreadable table is a {@link UsageError}. */
@@ -139,6 +128,7 @@ final class KeptOptions {
         }
         Path file = given.get();
         Table table = Table.read(file, layout, notices);
+        results.requireSpared(file);
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfDroppedRows(kept.get(), table, layout);
         }
@@ -206,18 +196,23 @@ final class KeptOptions {
         filesToWrite.put(option + ".txt", (value + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The seed of this run. Of a hidden seed, only the fingerprint is kept. */
-    Seed seed(Options.AnySeed option) {
-        Seed seed = option.seed();
-        Optional<Seed> given = Optional.of(seed).filter(any -> option.isGiven());
-        if (keepOrRecall("seed", given)
+    /**
+     * The given seed, or else the kept one. Of a hidden seed, only the fingerprint is kept.
+     *
+     * @throws UsageError if the folder has a hidden seed, and this run has not the same one
+     */
+    Optional<Seed> seed(Optional<Seed> given) {
+        // A migrated folder may know only that its seed was hidden. That is how each fingerprint begins.
+        text("seed")
                 .filter(kept -> kept.startsWith("hidden"))
-                .isPresent()) {
-            warn("an earlier run had --hidden-seed and this one has not, so the marks may differ."
-                    + " Give it again, or add --forget hidden-seed");
-            return seed;
-        }
-        return value("seed", given, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
+                .filter(kept -> !given.map(Seed::toString).orElse("").startsWith(kept))
+                .ifPresent(kept -> {
+                    boolean other = given.filter(Seed::hidden).isPresent();
+                    throw new UsageError(out() + " was graded with " + (other ? "another" : "a")
+                            + " hidden seed: give that one with --hidden-seed FILE. To grade everybody again without"
+                            + " it, add --forget hidden-seed");
+                });
+        return value("seed", given, kept -> Seed.of(Long.parseLong(kept)));
     }
 
     Path fileOf(String option) {
@@ -226,10 +221,7 @@ final class KeptOptions {
 
     private void announceReuse(String option, String value) {
         String notice = "using --" + option + " (" + value + ") of an earlier run. To drop it, add --forget " + option;
-        if (option.equals("show-hidden")) {
-            leakWarning = Optional.of(notice + ". With it, learners' reports show the hidden checks");
-            leakWarning.ifPresent(this::tell);
-        } else if (option.equals("hint")) {
+        if (option.equals("hint")) {
             warn(notice);
         } else {
             tell(notice);

@@ -21,7 +21,7 @@ final class LastRun {
     LastRun(Path out, Lab lab) {
         this.lab = lab;
         this.out = out;
-        this.marks = MarkRecord.read(out).filter(last -> last.lab().equals(lab.id()));
+        this.marks = MarkRecord.read(out);
     }
 
     /** The names and ids of the last run's learners. */

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -97,8 +98,8 @@ final class MutantsCommand extends Subcommand {
         if (newId != null) {
             return desk(lab.whole()).openOrWrite(newId);
         }
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         List<KnownMutant> mutants = chosen(equipment.mutants().get());
+        Optional<OutputFolder> folder = Optional.ofNullable(out).map(any -> openFolder(mutants));
         boolean asDeclared = true;
         for (Lab one : lab.allWhole()) {
             List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
@@ -152,9 +153,23 @@ final class MutantsCommand extends Subcommand {
                 + graded + " graded");
     }
 
+    private OutputFolder openFolder(List<KnownMutant> mutants) {
+        HandoutGuard.requireOutside(out);
+        lab.allWhole().stream()
+                .filter(one -> !KnownMutants.of(one, mutants).isEmpty())
+                .map(MutantsCommand::fileName)
+                .forEach(
+                        name -> OwnFiles.require(out, List.of(name + ".json"), List.of(name + ".json", name + ".txt")));
+        return OutputFolder.ownerOnly(out);
+    }
+
     /** The files of the flagship have no lab in their names. */
+    private static String fileName(Lab one) {
+        return one.equals(Labs.flagship()) ? "mutants" : "mutants-" + one;
+    }
+
     private static void write(OutputFolder files, Lab one, KillMatrix matrix) {
-        String name = one.equals(Labs.flagship()) ? "mutants" : "mutants-" + one;
+        String name = fileName(one);
         files.write(name + ".json", MatrixJson.of(matrix));
         files.write(name + ".txt", MatrixText.of(matrix, Paint.PLAIN));
     }

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.instructor.publish.Card;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -35,6 +36,7 @@ final class PackCommand extends Subcommand {
         if (out == null) {
             terminal.print(card);
         } else {
+            OwnFiles.require(out);
             OutputFolder.writeFile(out, card);
         }
         return ExitStatus.OK;

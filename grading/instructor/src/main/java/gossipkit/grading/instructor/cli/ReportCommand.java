@@ -115,7 +115,9 @@ final class ReportCommand extends Subcommand {
         KitFolder kit = equipment.kit();
         List<KnownMutant> mutants = new KnownMutants(kit).list();
         PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
+        HandoutGuard.requireOutside(out);
         InstructorFolder folder = new InstructorFolder(out);
+        folder.requireOwnFiles(labs, suggest.isGiven());
         ComparedSubmissions cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {
             cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress, terminal::notice);

@@ -5,7 +5,7 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -19,6 +19,7 @@ import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.Examiner;
 import gossipkit.grading.instructor.exam.Reply;
 import gossipkit.grading.instructor.exam.Viva;
+import gossipkit.grading.instructor.exam.VivaFolder;
 import gossipkit.grading.instructor.exam.VivaMarks;
 import gossipkit.grading.instructor.exam.VivaText;
 import java.nio.file.Path;
@@ -84,20 +85,22 @@ final class VivaCommand extends Subcommand {
         if (wholeClass && out == null) {
             throw new UsageError("--class needs --out: a folder for the questions and marks");
         }
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        Optional.ofNullable(out).ifPresent(HandoutGuard::requireOutside);
         Optional<Set<Reply>> replies = Optional.ofNullable(answers)
                 .map(place -> Reply.allIn(place, why -> terminal.notice("skipped: " + why)));
-        examine(seed.seed().value());
-        return replies.isPresent() ? mark(replies.get(), folder) : ask();
-    }
-
-    private void examine(long number) {
+        Seed chosen = seed.seed();
         List<Submission> all = wholeClass ? ofClass() : List.of(Submissions.single(subject));
         Optional<Subject> named = wholeClass || lab.isGiven() && !isOfKit()
                 ? Optional.empty()
                 : Optional.of(equipment.subjects().parse(subject));
         Lab asked = named.map(Subject::lab).orElseGet(lab::one);
         asked.requireCodeFor("viva");
+        Optional<VivaFolder> folder = Optional.ofNullable(out).map(path -> new VivaFolder(path, asked, chosen));
+        examine(all, named, asked, chosen.value());
+        return replies.isPresent() ? mark(replies.get(), folder) : ask(folder);
+    }
+
+    private void examine(List<Submission> all, Optional<Subject> named, Lab asked, long number) {
         try (ProgressLine progress = terminal.progress("submissions");
                 IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
             Examiner examiner = new Examiner(asked, equipment.mutants().get(), equipment.subjects(), isolated);
@@ -125,33 +128,25 @@ final class VivaCommand extends Subcommand {
         return !wholeClass && SubjectFinder.isOfKit(subject);
     }
 
-    private ExitStatus ask() {
-        if (out == null) {
+    private ExitStatus ask(Optional<VivaFolder> folder) {
+        if (folder.isEmpty()) {
             byFolder.values().forEach(viva -> terminal.print(VivaText.forExaminer(viva)));
         } else if (!byFolder.isEmpty()) {
-            byFolder.forEach(this::write);
+            folder.get().writeQuestions(byFolder);
             terminal.print(Labs.settings().terms().headingLine());
             terminal.println("vivas: " + byFolder.size());
-            terminal.println("for learners: " + out.resolve("learners") + ", a folder for each");
-            terminal.println("with the answers, only for you: " + out.resolve("private"));
+            terminal.println("for learners: " + folder.get().learners() + ", a folder for each");
+            terminal.println("with the answers, only for you: " + folder.get().answers());
         }
         without.forEach(problem -> terminal.notice("no viva for " + problem));
         return without.isEmpty() ? ExitStatus.OK : ExitStatus.UNGRADABLE;
     }
 
-    private void write(String folder, Viva viva) {
-        OutputFolder own = new OutputFolder(out.resolve("learners").resolve(folder));
-        own.write("viva.html", viva.html());
-        own.write("viva.txt", VivaText.forLearner(viva));
-        new OutputFolder(OutputFolder.closed(out.resolve("private")))
-                .write(folder + ".txt", VivaText.forExaminer(viva));
-    }
-
-    private ExitStatus mark(Set<Reply> replies, Optional<OutputFolder> folder) {
+    private ExitStatus mark(Set<Reply> replies, Optional<VivaFolder> folder) {
         VivaMarks marks = new VivaMarks(replies);
         byFolder.values().forEach(marks::add);
         without.forEach(problem -> marks.addWithoutMark(problem.name(), "no viva: " + problem.reason()));
-        folder.ifPresent(files -> files.write("viva.csv", marks.csv()));
+        folder.ifPresent(files -> files.writeMarks(marks));
         terminal.print(Labs.settings().terms().headingLine() + marks.text());
         return marks.allPassed() ? ExitStatus.OK : ExitStatus.BELOW;
     }

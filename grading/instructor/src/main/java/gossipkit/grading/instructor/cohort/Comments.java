@@ -10,6 +10,7 @@ import gossipkit.grading.gradebook.table.TableLayout;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -51,6 +52,17 @@ public record Comments(SortedMap<String, String> byMistake) {
             }
         }
         return new Comments(comments);
+    }
+
+    /** The same comments, with other names for some checks. */
+    public Comments renamed(Map<String, String> names) {
+        SortedMap<String, String> renamed = new TreeMap<>();
+        byMistake.forEach((key, comment) -> {
+            String check = SharedMistake.withoutAnswer(key).split(" ")[0];
+            String rest = key.substring(check.length());
+            renamed.merge(names.getOrDefault(check, check) + rest, comment, (one, more) -> one + "\n" + more);
+        });
+        return new Comments(renamed);
     }
 
     /** A notice for each comment that no report shows. */

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -60,6 +61,11 @@ public final class Hunt {
                     + named.orElseThrow());
         }
         task = HuntTask.of(kit, lab);
+    }
+
+    /** Whether a hunt has been dealt in that folder. */
+    public static boolean isIn(Path folder) {
+        return OwnFiles.begins(folder.resolve("private").resolve(KEY), "\\W*learner\\W+folder\\W+bug\\W");
     }
 
     /** What each learner is asked, and in which lab. */

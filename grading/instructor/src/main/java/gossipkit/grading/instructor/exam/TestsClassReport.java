@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks) {
 
-    /** The table of mutants. A batch that grades code writes no file of this name. */
+    /** The table of mutants. */
     public static final String FOUND = "found.csv";
 
     /** A submission gets a notice if at least this many of its test cases fail on the reference. */

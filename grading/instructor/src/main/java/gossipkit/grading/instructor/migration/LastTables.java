@@ -13,6 +13,7 @@ import gossipkit.grading.gradebook.MarkRecord;
 import gossipkit.grading.gradebook.RecordedMark;
 import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -35,16 +36,21 @@ final class LastTables {
 
     private final String lab;
 
-    /** @param likelyLab counts if no report names the lab, as in a hunt */
+    /** @param likelyLab counts if nothing in the folder names the lab */
     LastTables(Path out, String likelyLab) {
         this.out = out;
         this.gradesFile = out.resolve("grades.csv");
         this.marksFile = out.resolve(Gradebook.MARKS);
         this.cohort = json("class.json");
         this.report = firstReport().orElse(cohort);
-        // The name may become that of a folder.
-        this.lab = Optional.of(report.path("exercise").asText())
+        // An interrupted run for another lab may have replaced reports, but no marks. The name may become a folder's.
+        this.lab = Stream.of(
+                        cohort.path("exercise").asText(),
+                        json(MarkRecord.FILE).path("lab").asText(),
+                        report.path("exercise").asText(),
+                        OptionsFolder.in(out).text(OptionsFolder.LAB).orElse(""))
                 .filter(id -> id.matches("[\\w-]+"))
+                .findFirst()
                 .orElse(likelyLab);
     }
 
@@ -62,16 +68,14 @@ final class LastTables {
         return report.path("kit").asText().matches("1\\.[0-3]\\..*");
     }
 
+    /** Whether their release saved no checksums of the files to upload. */
+    boolean predateUploadRecord() {
+        return report.path("kit").asText().startsWith("1.");
+    }
+
     /** Whether a run has left marks. Without final.csv, a later release was interrupted before it had any. */
     boolean exist() {
         return Files.exists(marksFile) || Files.exists(gradesFile) && predateOptions();
-    }
-
-    /** Tells the kit's tables from other files with their names. */
-    boolean areOfTheKit() {
-        return nameRelease()
-                || Files.isRegularFile(marksFile)
-                        && TextFile.read(marksFile).matches("(?s)\\W*learner\\W+submission\\W.*");
     }
 
     String lab() {

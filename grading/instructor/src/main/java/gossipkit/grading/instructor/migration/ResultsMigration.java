@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.migration;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -11,6 +10,7 @@ import gossipkit.grading.gradebook.ExportRecord;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.MarkFactor;
 import gossipkit.grading.gradebook.MarkRecord;
+import gossipkit.grading.gradebook.UploadRecord;
 import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
@@ -19,6 +19,7 @@ import gossipkit.grading.gradebook.table.TableLayout;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import gossipkit.grading.instructor.batch.ResultsFormat;
+import gossipkit.grading.instructor.exam.Hunt;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * Brings a results folder to today's format. Formats 1 to 11 have no number in the folder, and differ in their records:
- * options and exports are saved since 1.3.0, marks since 1.4.0, and matched names since 1.5.0.
+ * options and exports are saved since 1.3.0, marks since 1.4.0, and matched names since 1.5.0. None has
+ * the checksums of its files to upload, and some have the options of several labs, or {@code --show-hidden}.
  *
  * <p>Each step recovers one record from the tables and reports, and only if the folder lacks what they say. So a
  * run finishes an interrupted migration, and a second run writes nothing. The steps run on a folder with a number too,
@@ -53,7 +55,7 @@ public final class ResultsMigration {
         this.lab = lab;
         this.work = work;
         this.tables = new LastTables(out, lab.id());
-        this.options = OptionsFolder.of(out, tables.lab());
+        this.options = OptionsFolder.in(out);
     }
 
     /**
@@ -65,7 +67,7 @@ public final class ResultsMigration {
      */
     public static List<String> run(Path out, Lab lab, Work work, Optional<String> column) {
         ResultsFormat.requireKnown(out);
-        if (!hasResults(out, lab)) {
+        if (!hasResults(out)) {
             return List.of();
         }
         try {
@@ -78,10 +80,17 @@ public final class ResultsMigration {
         }
     }
 
-    private static boolean hasResults(Path out, Lab lab) {
+    /** Whether a release has used that folder for results. Tables alone do not show it: they may be copies. */
+    public static boolean hasResults(Path out) {
         return Stream.of(ResultsFormat.FILE, BatchLock.FILE).map(out::resolve).anyMatch(Files::exists)
-                || OptionsFolder.of(out, lab.id()).has(OptionsFolder.LAB)
-                || new LastTables(out, lab.id()).areOfTheKit();
+                || OptionsFolder.in(out).has(OptionsFolder.LAB)
+                || Hunt.isIn(out)
+                || new LastTables(out, "").nameRelease();
+    }
+
+    /** The name of the lab whose results a folder has. If nothing there names one, it is the given lab. */
+    public static String labOf(Path out, Lab lab) {
+        return new LastTables(out, lab.id()).lab();
     }
 
     /** The usual advice is to choose another folder, but a new one would not know the exported marks. */
@@ -96,6 +105,14 @@ public final class ResultsMigration {
     }
 
     private List<String> migrate(Optional<String> column) {
+        SharedOptions.keepOnly(options, tables.lab());
+        if (options.has("show-hidden")) {
+            new OutputFolder(options.path()).delete("show-hidden.txt");
+        }
+        UploadRecord uploads = new UploadRecord(out);
+        if ((!uploads.exists() || tables.predateUploadRecord()) && mayHaveUploads()) {
+            uploads.write();
+        }
         Optional<MarkRecord> stored = MarkRecord.read(out);
         if (stored.isEmpty() && Files.exists(out.resolve(MarkRecord.FILE))) {
             warnings.add(out.resolve(MarkRecord.FILE) + " cannot be read, so this run compares its marks with "
@@ -108,7 +125,7 @@ public final class ResultsMigration {
             KeptTables.convert(out);
         }
         recoverMatchedNames();
-        if (Files.exists(out.resolve(Gradebook.IMPORT))
+        if (uploads.has(Gradebook.IMPORT)
                 && (Files.notExists(out.resolve(ExportRecord.FILE)) || tables.predateOptions())) {
             recoverExports(column);
         }
@@ -116,16 +133,27 @@ public final class ResultsMigration {
         return warnings;
     }
 
-    private void recoverLastRun(Optional<MarkRecord> stored) {
+    /** Only a run with a roster writes files to upload. In any other folder, such files are the instructor's. */
+    private boolean mayHaveUploads() {
+        boolean keepsRoster = OptionsFolder.TABLE_ENDINGS.stream()
+                .anyMatch(ending -> Files.exists(options.path().resolve("roster" + ending)));
+        return tables.exist() && (keepsRoster || savedNoOptions());
+    }
+
+    private boolean savedNoOptions() {
         // A hunt has no report that names its release.
-        boolean savedNoOptions = tables.nameRelease() ? tables.predateOptions() : !options.has(OptionsFolder.LAB);
+        return tables.nameRelease() ? tables.predateOptions() : !options.has(OptionsFolder.LAB);
+    }
+
+    private void recoverLastRun(Optional<MarkRecord> stored) {
+        boolean savedNoOptions = savedNoOptions();
         Optional<MarkRecord> recovered = readMarks();
         // The marks come last. Once they are recorded, a missing option is one that the instructor has dropped.
         if (stored.isEmpty() || recovered.isPresent() && !recovered.equals(stored)) {
             recoverOptions(savedNoOptions);
             recovered.ifPresent(marks -> marks.write(new OutputFolder(out)));
         }
-        if (savedNoOptions && tables.lab().equals(lab.id())) {
+        if (savedNoOptions) {
             warnOfUnsavedOptions(recovered);
         }
     }
@@ -141,32 +169,31 @@ public final class ResultsMigration {
 
     private void recoverOptions(boolean savedNoOptions) {
         if (tables.isAnonymous()) {
-            keep(options, "anonymous", List.of("true"));
+            keep("anonymous", List.of("true"));
         }
         if (savedNoOptions) {
-            tables.seed().filter(seed -> !seed.equals("1")).ifPresent(seed -> keep(options, "seed", List.of(seed)));
+            tables.seed().filter(seed -> !seed.equals("1")).ifPresent(seed -> keep("seed", List.of(seed)));
             if (!options.has(OptionsFolder.LAB)) {
-                keep(options, OptionsFolder.NOTES, IGNORED_COLUMNS);
+                keep(OptionsFolder.NOTES, IGNORED_COLUMNS);
             }
         }
-        keep(options, OptionsFolder.LAB, List.of(tables.lab()));
+        keep(OptionsFolder.LAB, List.of(tables.lab()));
     }
 
     /** The last run has accepted the kept tables, so none of their names is a typo. */
     private void recoverMatchedNames() {
-        OptionsFolder own = OptionsFolder.of(out, lab.id());
-        if (!own.has(OptionsFolder.MATCHED_NAMES)) {
+        if (!options.has(OptionsFolder.MATCHED_NAMES)) {
             UnknownNamePolicy names = new UnknownNamePolicy(warnings::add);
-            addNames(own, "groups", Roster.TEAMS, names);
-            addNames(own, "late", Adjustments.LATE, names);
-            addNames(own, "adjust", Adjustments.layout(work == Work.HUNT ? CourseTerms.NONE : lab.terms()), names);
-            keep(own, OptionsFolder.MATCHED_NAMES, names.fitted());
+            addNames("groups", Roster.TEAMS, names);
+            addNames("late", Adjustments.LATE, names);
+            addNames("adjust", Adjustments.layout(work == Work.HUNT ? CourseTerms.NONE : lab.terms()), names);
+            keep(OptionsFolder.MATCHED_NAMES, names.fitted());
         }
     }
 
-    private void addNames(OptionsFolder folder, String option, TableLayout layout, UnknownNamePolicy names) {
+    private void addNames(String option, TableLayout layout, UnknownNamePolicy names) {
         for (String ending : OptionsFolder.TABLE_ENDINGS) {
-            Path table = folder.path().resolve(option + ending);
+            Path table = options.path().resolve(option + ending);
             try {
                 if (Files.exists(table)) {
                     names.addFitted(Table.read(table, layout, warning -> {}));
@@ -178,10 +205,8 @@ public final class ResultsMigration {
     }
 
     private void recoverExports(Optional<String> column) {
-        String kind =
-                tables.lab().equals(lab.id()) ? work.kindIn(lab) : tables.lab() + (work == Work.TESTS ? "-tests" : "");
-        String assignment = column.orElseGet(() ->
-                options.has("column") ? TextFile.read(options.fileOf("column")).strip() : kind);
+        String kind = work.kindIn(lab);
+        String assignment = column.or(() -> options.text("column")).orElse(kind);
         ExportRecord record = ExportRecord.read(out);
         List<ExportRecord.Export> changed;
         try {
@@ -214,9 +239,9 @@ public final class ResultsMigration {
     }
 
     /** Never replaces a file. */
-    private static void keep(OptionsFolder folder, String option, List<String> lines) {
-        if (!folder.has(option) && !lines.isEmpty()) {
-            OutputFolder.writeFile(folder.fileOf(option), String.join("\n", lines) + "\n");
+    private void keep(String option, List<String> lines) {
+        if (!options.has(option) && !lines.isEmpty()) {
+            OutputFolder.writeFile(options.fileOf(option), String.join("\n", lines) + "\n");
         }
     }
 }

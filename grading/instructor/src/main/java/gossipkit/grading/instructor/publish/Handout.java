@@ -4,6 +4,7 @@ import gossipkit.grading.cli.StarterChanges;
 import gossipkit.grading.core.base.BusyFile;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.SourceHashes;
@@ -141,7 +142,7 @@ public final class Handout {
 
     /** On the same disk, so that it can be moved; not a temporary folder of the system's: those are for one user. */
     private static TemporaryFolder beside(Path target) throws IOException {
-        Path unfinished = target.resolveSibling(target.getFileName() + ".unfinished");
+        Path unfinished = target.resolveSibling(target.getFileName() + OutputFolder.UNFINISHED);
         new TemporaryFolder(unfinished).close();
         return new TemporaryFolder(Files.createDirectories(unfinished));
     }

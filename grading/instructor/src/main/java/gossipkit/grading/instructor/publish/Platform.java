@@ -114,7 +114,8 @@ public enum Platform {
         files.forEach(placed -> requireReplaceable(out.resolve(placed.path()), Placed::recognises));
         zip.ifPresent(one -> requireReplaceable(out.resolve(one.name()), one::recognises));
         // The zip comes first: if it is refused, nothing is written.
-        zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
+        OutputFolder folder = isPublic() ? new OutputFolder(out) : OutputFolder.ownerOnly(out);
+        zip.ifPresent(one -> folder.write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
         writeFiles(out, lab, only);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
@@ -164,6 +165,8 @@ public enum Platform {
             new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, jars, lab);
         } else {
             zip.orElseThrow().write(file, jars, lab, secrets);
+            file.toFile().setReadable(false, false);
+            file.toFile().setReadable(true, true);
         }
     }
 }

@@ -33,7 +33,7 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
     private static final FileTime TIME = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
 
     /**
-     * Writes it; only its owner can read it if there is a secret in it.
+     * Writes it.
      *
      * @param file to be made
      * @param jars the files of the grader, by their paths in {@code grading/lib}
@@ -59,10 +59,6 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
             settle(zip.getPath("/"));
         } catch (IOException e) {
             throw new GraderFault("cannot write " + file + ": " + e.getMessage(), e);
-        }
-        if (!secrets.isEmpty()) {
-            file.toFile().setReadable(false, false);
-            file.toFile().setReadable(true, true);
         }
     }
 

@@ -42,7 +42,7 @@ class AdjustmentTablesTest {
             name,points,reason,days~Emmy,5,appeal,~Emmy,,ill,2 | 65.0
             """)
     void inAnOldFolderAColumnIsANoteOnlyIfTheOldReleaseAcceptedItsLines(String table, String mark) {
-        desk.write("out/terms/notes.txt", "days\n");
+        desk.writeRecord("terms/notes.txt", "days\n");
 
         assertMark(table, mark);
     }

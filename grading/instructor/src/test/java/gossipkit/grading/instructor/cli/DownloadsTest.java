@@ -272,7 +272,7 @@ class DownloadsTest {
                     .open(
                             order,
                             MarkingScheme.Work.CODE,
-                            new KeptOptions(out, lab, notice -> {}),
+                            new KeptOptions(new ResultsFolder(out, MarkingScheme.Work.CODE), lab, notice -> {}),
                             unpacked.folderOf(in),
                             unpacked);
             opened.keep();

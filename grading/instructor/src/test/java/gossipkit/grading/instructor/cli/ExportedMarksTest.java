@@ -77,7 +77,7 @@ class ExportedMarksTest {
         desk.write(
                 "out/final.csv",
                 "learner,submission,score,final,passed,remark\nEmmy,Emmy_7,60.0,50.0,false,\"" + remark + "\"");
-        desk.write("out/gradebook.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,Emmy,5.00,10.00");
+        desk.writeRecord("gradebook.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,Emmy,5.00,10.00");
 
         assertThat(desk.run(90)).contains("If it had --adjust", remark);
         assertThat(desk.run(90, moodle("5.00", remark))).contains("not written for Emmy", "absent: -10.0");
@@ -89,7 +89,7 @@ class ExportedMarksTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "{}", "{\"exports\": [{}]}", "{\"exports\": [null]}", "{\"exp"})
     void aDamagedRecordStopsTheRun(String text) {
-        desk.write("out/exports.json", text);
+        desk.writeRecord("exports.json", text);
 
         assertThatThrownBy(() -> desk.run(60, canvas("")))
                 .isInstanceOf(UsageError.class)

@@ -135,7 +135,7 @@ class FinalMarkTest {
         assertThatThrownBy(() -> desk.run(80, desk.table("adjust", table)))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContainingAll("adjust.csv, line", cause);
-        assertThat(desk.out("").toFile().list()).containsExactly("reports");
+        assertThat(desk.out("")).doesNotExist();
     }
 
     @Test
@@ -163,7 +163,7 @@ class FinalMarkTest {
 
     @Test
     void aForgottenCourseStopsTheRun() {
-        desk.write("out/terms/course.txt", "ds\n");
+        desk.writeRecord("terms/course.txt", "ds\n");
 
         assertThatThrownBy(() -> desk.run(80)).hasMessageContaining("add --course ds");
     }
@@ -191,12 +191,12 @@ class FinalMarkTest {
     }
 
     @Test
-    void theAdjustmentsOfOneLabDoNotReachAnotherInTheSameFolder() {
+    void aSecondLabLeavesTheMarksAndAdjustmentsOfTheFirst() {
         desk.run(80, desk.table("adjust", "Emmy_7,5,appeal"));
 
         desk.lab("seal");
-        assertThat(desk.run(80)).contains("first used for the lab versions");
-        assertThat(desk.out("final.csv")).content().contains(",80.0,80.0,");
+        assertThatThrownBy(() -> desk.run(40)).hasMessageContainingAll("results of the lab versions", "--out");
+        assertThat(desk.out("final.csv")).content().contains(",80.0,85.0,");
 
         desk.lab("versions");
         desk.run(80);

@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.MarkSheet;
 import gossipkit.grading.gradebook.ScoreInputs.Input;
+import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.Score;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ final class MarksDesk {
     MarksDesk(Path folder) {
         this.folder = folder;
         write("in/Emmy_7_assignsubmission_file", "");
-        write("out/reports/Emmy_7/report.html", "");
     }
 
     void lab(String id) {
@@ -49,6 +49,12 @@ final class MarksDesk {
     Path write(String name, String text) {
         OutputFolder.writeFile(folder.resolve(name), text);
         return folder.resolve(name);
+    }
+
+    /** Writes one of the kit's records into the results folder, as an earlier batch has left it. */
+    void writeRecord(String name, String text) {
+        write("out/" + BatchLock.FILE, "");
+        write("out/" + name, text);
     }
 
     /** An option with a table, in which a tilde ends a line. */
@@ -79,6 +85,7 @@ final class MarksDesk {
         GradebookOptions.Opened opened = given.open(
                 lab, work, folder.resolve("in"), given.terms(out(""), lab, work, screen::append), Optional.empty());
         opened.keep();
+        write("out/reports/Emmy_7/report.html", "");
         Gradebook book = opened.gradebook();
         book.inputs().gradedBy(lab, seed, "process");
         book.inputs().add(EMMY, Input.CODE, code);

@@ -26,6 +26,7 @@ class RememberedOptionsTest {
             Map.entry("lab", "the submissions tell it"),
             Map.entry("tests", "a folder of the other kind is refused"),
             Map.entry("overwrite", "is consent to replace the marks of one roster"),
+            Map.entry("show-hidden", "a later run must not reveal hidden checks by accident"),
             Map.entry("isolation", "a file must not switch the sandbox off"),
             Map.entry("unsafe", "a file must not switch the sandbox off"),
             Map.entry("queue", "may hold a password"),
@@ -61,7 +62,8 @@ class RememberedOptionsTest {
         batch("--isolation=none", "--hint=3", "--show-hidden", "--anonymous", "--seed=5");
 
         assertThat(batch("--isolation=none"))
-                .contains("using --hint (3)", "these marks: using --show-hidden", "graded now: 0", "last run: 0");
+                .contains("using --hint (3)", "graded now: 0", "last run: 0")
+                .doesNotContain("show-hidden");
         assertThat(folder.resolve("in-grades/class.json")).content().doesNotContain("noether");
         assertThat(batch("--isolation=none", "--forget=hint,show-hidden,anonymous"))
                 .containsOnlyOnce("using --");

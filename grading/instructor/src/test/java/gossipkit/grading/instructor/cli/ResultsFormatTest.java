@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
@@ -35,7 +36,7 @@ class ResultsFormatTest {
 
     @Test
     void aNewFolderHasItsFormatBeforeAnyOtherRecord() {
-        desk.write("out/terms/lab.txt.tmp/in-the-way", "");
+        desk.writeRecord("terms/lab.txt" + OutputFolder.UNFINISHED + "/in-the-way", "");
 
         assertThatThrownBy(() -> desk.run(60)).hasMessageContaining("cannot write to");
 
@@ -44,11 +45,11 @@ class ResultsFormatTest {
 
     @Test
     void aRefusedRunLeavesAFolderWithoutResultsAsItIs() {
-        desk.write("out/grades.csv", "my own list\nEmmy");
+        desk.write("out/list.csv", "my own list\nEmmy");
 
         assertThatThrownBy(() -> desk.run(60, "--late-cost=-1")).hasMessageContaining("--late-cost must be");
 
-        assertThat(desk.out("").toFile().list()).containsOnly("grades.csv", "reports");
+        assertThat(desk.out("").toFile().list()).containsOnly("list.csv");
     }
 
     @Test
@@ -59,7 +60,7 @@ class ResultsFormatTest {
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("newer release (format 13; this kit reads up to 12): use that release");
         assertThat(dealHunt().ending(2)).contains("newer release");
-        assertThat(desk.out("").toFile().list()).containsOnly(ResultsFormat.FILE, "reports");
+        assertThat(desk.out("").toFile().list()).containsOnly(ResultsFormat.FILE);
     }
 
     @ParameterizedTest
@@ -129,13 +130,46 @@ class ResultsFormatTest {
     }
 
     @Test
-    void theRecordsOfAnOldFolderAreForItsOwnLab() {
+    void anOldFolderIsForItsOwnLab() {
         gradeWithRelease120("80.0", "8.00");
         desk.lab("sets");
 
-        assertThat(desk.run(90, moodle("8.00", "old remark")))
-                .contains("first used for the lab versions", "already has 8.00, the mark for versions")
-                .doesNotContain("differ from the last run");
+        assertThatThrownBy(() -> desk.run(90)).hasMessageContaining("has the results of the lab versions, not of sets");
+
+        assertThat(desk.out("").toFile().list()).containsOnly("class.json", "final.csv", "gradebook.csv");
+    }
+
+    /** The first argument is how many files an interrupted migration has moved. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aFolderThatTwoLabsSharedOpensForTheOneWhoseMarksItHas(int moved) throws IOException {
+        desk.run(80, desk.table("adjust", "Emmy_7,5,appeal"));
+        Files.delete(desk.out(ResultsFormat.FILE));
+        Files.move(desk.out("terms"), folder.resolve("second"));
+        desk.write("out/terms/" + (moved < 1 ? "" : "seal/") + "adjust.csv", "Emmy_7,-30,copied");
+        desk.write("out/terms/" + (moved < 2 ? "" : "seal/") + "lab.txt", "seal\n");
+        Files.move(folder.resolve("second"), desk.out("terms/versions"));
+        if (moved == 3) {
+            Files.move(desk.out("terms/versions/adjust.csv"), desk.out("terms/adjust.csv"));
+        }
+
+        desk.lab("seal");
+        assertThatThrownBy(() -> desk.run(80)).hasMessageContaining("has the results of the lab versions");
+        desk.lab("versions");
+
+        assertThat(desk.run(80)).contains("marks that differ from the last run: 0");
+        assertThat(desk.out("final.csv")).content().contains(",80.0,85.0,");
+        assertThat(desk.out("terms/seal/adjust.csv")).hasContent("Emmy_7,-30,copied");
+    }
+
+    @Test
+    void aKeptShowHiddenIsDropped() {
+        desk.run(80);
+        desk.write("out/terms/show-hidden.txt", "true\n");
+
+        desk.run(80);
+
+        assertThat(desk.out("terms/show-hidden.txt")).doesNotExist();
     }
 
     @Test

@@ -1,10 +1,13 @@
 package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.importer.suggest.SuggestionResult;
 import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.SuggestedTests;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +25,12 @@ public final class InstructorFolder {
 
     private static final String SUMMARY = "report.md";
 
+    /** A report's first file is its badge. Earlier releases wrote none. */
+    private static final List<String> RECORDS = List.of(Badge.FILE, History.FILE, "mutation-report.json");
+
+    private static final List<String> FILES_OF_LAB =
+            List.of(Badge.FILE, "report.html", SUMMARY, "mutation-report.json", "mutation-report.html", "mutants.json");
+
     private final Path out;
     private final OutputFolder top;
     private final Map<Lab, History> histories = new LinkedHashMap<>();
@@ -32,7 +41,7 @@ public final class InstructorFolder {
      */
     public InstructorFolder(Path out) {
         this.out = out;
-        top = new OutputFolder(out);
+        top = OutputFolder.ownerOnly(out);
         Labs.allWhole().forEach(lab -> histories.put(lab, History.in(out.resolve(lab.id()))));
         // Unless it is a copy, the history at the top may have reports of several labs. It does not name them, and
         // two labs can have the same checks, so the lab is guessed only then, and never for one with its own history.
@@ -45,6 +54,19 @@ public final class InstructorFolder {
     /** The earlier reports of that lab. */
     History history(Lab lab) {
         return histories.get(lab);
+    }
+
+    /** Refuses to go on if the report on those labs would replace or delete somebody else's file. */
+    public void requireOwnFiles(List<Lab> labs, boolean withSuggestions) {
+        OwnFiles.require(out, RECORDS, List.of(INDEX, SurvivorAnnotations.FILE));
+        Stream.concat(Stream.of(out), labs.stream().map(lab -> out.resolve(lab.id())))
+                .forEach(folder -> {
+                    OwnFiles.require(folder, Files::isDirectory);
+                    OwnFiles.require(folder, RECORDS, FILES_OF_LAB);
+                    if (withSuggestions) {
+                        SuggestionResult.requireOwnFiles(folder.resolve(SuggestedTests.FOLDER));
+                    }
+                });
     }
 
     /** Withdraws the last report's badges and annotations, which would be stale if this command were interrupted. */
