@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.Program.Result;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,24 @@ record Git(Path folder, Map<String, String> variables) {
 
     static boolean isInstalled() {
         return SearchPath.ofThisProcess().has("git");
+    }
+
+    /** Writes the files of a commit into a new folder, and returns a git that works there with an index of its own. */
+    Git checkOut(String commit, Path tree) throws IOException {
+        Git copy = new Git(
+                Files.createDirectory(tree),
+                Map.of(
+                        "GIT_DIR", run("rev-parse", "--absolute-git-dir"),
+                        "GIT_WORK_TREE", tree.toString(),
+                        "GIT_INDEX_FILE", tree + ".index"));
+        copy.run("read-tree", commit);
+        copy.run("checkout-index", "--all", "--index");
+        return copy;
+    }
+
+    /** Where git keeps one of its own files, such as {@code index}. */
+    Path file(String name) {
+        return folder.toAbsolutePath().resolve(run("rev-parse", "--git-path", name));
     }
 
     /** Stages all files of the folder, also those that a {@code .gitignore} names. */
@@ -77,6 +96,7 @@ record Git(Path folder, Map<String, String> variables) {
         }
         environment.put("GIT_CONFIG_GLOBAL", "/dev/null");
         environment.put("GIT_CONFIG_NOSYSTEM", "1");
+        environment.put("GIT_OPTIONAL_LOCKS", "0"); // Otherwise a killed "git status" leaves a lock.
         return environment;
     }
 }

@@ -38,7 +38,11 @@ public final class HandoutRepository {
     private final Map<String, ProjectPlace> places;
     private final List<Lab> labs;
 
-    /** @throws UsageError if the folder is no handout, or is in a state in which it cannot be updated */
+    /**
+     * Opens it, and undoes an update that was killed.
+     *
+     * @throws UsageError if the folder is no handout, or is in a state in which it cannot be updated
+     */
     public HandoutRepository(Path folder) {
         this.folder = folder;
         this.git = new Git(folder);
@@ -54,6 +58,11 @@ public final class HandoutRepository {
         }
         if (!git.attempt("symbolic-ref", "--quiet", "HEAD").succeeded()) {
             throw refusal("no branch is checked out. Switch to the branch that learners pull");
+        }
+        fastForward().recover();
+        if (!git.run("status", "--porcelain", "--untracked-files=no", "--", "grading/jars")
+                .isEmpty()) {
+            throw refusal("files of its grader are changed or missing. Run git checkout HEAD -- grading/jars there");
         }
         if (!git.run("status", "--porcelain", "--untracked-files=no").isEmpty()) {
             throw refusal("it has changes that are not committed. Commit or discard them first");
@@ -77,6 +86,10 @@ public final class HandoutRepository {
 
     Git git() {
         return git;
+    }
+
+    FastForward fastForward() {
+        return new FastForward(git, this::refusal);
     }
 
     String base() {

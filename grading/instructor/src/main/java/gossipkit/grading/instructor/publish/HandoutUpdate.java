@@ -45,15 +45,8 @@ public final class HandoutUpdate {
      */
     Result commit(SortedMap<String, byte[]> files, List<String> starters, List<Lab> allLabs) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("handout")) {
-            Path tree = Files.createDirectory(scratch.path().resolve("tree"));
-            Git staging = new Git(
-                    tree,
-                    Map.of(
-                            "GIT_DIR", git.run("rev-parse", "--absolute-git-dir"),
-                            "GIT_WORK_TREE", tree.toString(),
-                            "GIT_INDEX_FILE", scratch.path().resolve("index").toString()));
-            staging.run("read-tree", repository.base());
-            staging.run("checkout-index", "--all");
+            Path tree = scratch.path().resolve("tree");
+            Git staging = git.checkOut(repository.base(), tree);
             SortedMap<String, byte[]> kitFiles = new TreeMap<>(files);
             kitFiles.keySet()
                     .removeIf(path -> repository.isLearnerOwned(path)
@@ -70,8 +63,11 @@ public final class HandoutUpdate {
             if (changed == 0) {
                 return new Result(Optional.empty(), 0, kept);
             }
-            merge(git.run("commit-tree", "-p", repository.base(), "-m", message(allLabs), treeId));
-            return new Result(Optional.of(git.run("rev-parse", "HEAD")), changed, kept);
+            String update = git.run("commit-tree", "-p", repository.base(), "-m", message(allLabs), treeId);
+            String head = git.run("rev-parse", "HEAD");
+            String merged = head.equals(repository.base()) ? update : merge(head, update, scratch.path());
+            repository.fastForward().run(head, merged);
+            return new Result(Optional.of(merged), changed, kept);
         }
     }
 
@@ -109,21 +105,20 @@ public final class HandoutUpdate {
                 + (added.isEmpty() ? "" : " and add " + added);
     }
 
-    private void merge(String commit) {
+    /** Returns the merge commit. It is made in a scratch folder, so that a conflict never shows in the handout. */
+    private String merge(String head, String update, Path scratch) throws IOException {
+        Git copy = git.checkOut(head, scratch.resolve("merge"));
+        Program.Result merge = copy.attempt("merge-recursive", repository.base(), "--", head, update);
+        if (!merge.succeeded()) {
+            List<String> conflicts = copy.paths("diff", "--name-only", "--diff-filter=U", "-z");
+            throw repository.refusal(
+                    conflicts.isEmpty()
+                            ? "git says: " + merge.output().replaceAll("\\s+", " ")
+                            : "your own commits and the new kit both change " + String.join(", ", conflicts)
+                                    + ". Run git merge " + update + " there, resolve the conflicts, and commit");
+        }
         String message =
                 repository.places().isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
-        Program.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
-        if (merge.succeeded()) {
-            return;
-        }
-        List<String> conflicts = git.paths("diff", "--name-only", "--diff-filter=U", "-z");
-        if (git.attempt("rev-parse", "--quiet", "--verify", "MERGE_HEAD").succeeded()) {
-            git.run("merge", "--abort");
-        }
-        throw repository.refusal(
-                conflicts.isEmpty()
-                        ? "git says: " + merge.output().replaceAll("\\s+", " ")
-                        : "your own commits and the new kit both change " + String.join(", ", conflicts)
-                                + ". Run git merge " + commit + " there, resolve the conflicts, and commit");
+        return git.run("commit-tree", "-p", head, "-p", update, "-m", message, copy.run("write-tree"));
     }
 }
