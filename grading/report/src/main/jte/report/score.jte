@@ -10,6 +10,9 @@
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>
 <p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">${page.scope()}</span></p>
+@if(page.mark().isPresent())
+<p id="mark"><strong>${page.mark().get()}</strong></p>
+@endif
 @if(page.next().isPresent())
 <p>Next: <strong class="quoted">${page.next().get()}</strong></p>
 @endif

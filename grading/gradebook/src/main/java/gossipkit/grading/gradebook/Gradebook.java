@@ -196,8 +196,7 @@ public final class Gradebook {
         List<ListedNotice> all = new ArrayList<>();
         cohortNotices().forEach(notice -> all.add(ListedNotice.ofCohort(notice)));
         strangers().forEach(stranger -> all.add(ListedNotice.ofUnmatched(stranger)));
-        results.forEach(
-                result -> all.addAll(result.listed(roster, scheme.passMark(), adjustments.of(result.learner()))));
+        results.forEach(result -> all.addAll(result.listed(roster, adjustments.of(result.learner()))));
         all.sort(Comparator.comparing(ListedNotice::kind));
         return all;
     }

@@ -54,10 +54,10 @@ record LearnerResult(
                 roster.labelOf(learner), problem.orElseThrow().text());
     }
 
-    /** All notices. Adds one for a missing or unwritten mark, a 0 or a missed pass, unless --adjust settles it. */
-    List<ListedNotice> listed(Roster roster, int passMark, LearnerTerms terms) {
+    /** All notices. Adds one for a missing or unwritten mark, or a 0, unless --adjust settles it. */
+    List<ListedNotice> listed(Roster roster, LearnerTerms terms) {
         Optional<Notice> outcome = problem.map(this::noticeOf)
-                .or(() -> noticeOfZeroOrNoPass(mark.orElseThrow(), passMark))
+                .or(() -> noticeOfZero(mark.orElseThrow()))
                 .filter(notice -> !notice.kind().isAnsweredBy(terms));
         List<String> names = submissions.stream().map(Submission::name).toList();
         return Stream.concat(outcome.stream(), notices.stream())
@@ -76,12 +76,10 @@ record LearnerResult(
                 why.notice().flatMap(Notice::otherMark));
     }
 
-    private static Optional<Notice> noticeOfZeroOrNoPass(Mark given, int passMark) {
-        if (given.points().equals(Points.ZERO)) {
-            return Optional.of(new Notice(Notice.Kind.ZERO, given.remark()));
-        }
-        return given.failsDespite(passMark)
-                ? Optional.of(new Notice(Notice.Kind.NOT_PASSED, given.remark()))
+    /** The policy settles the mark of the untouched starter, and of code that the limit lowers. */
+    private static Optional<Notice> noticeOfZero(Mark given) {
+        return given.points().equals(Points.ZERO) && given.rule() == Mark.Rule.NONE
+                ? Optional.of(new Notice(Notice.Kind.ZERO, given.remark()))
                 : Optional.empty();
     }
 
@@ -98,7 +96,10 @@ record LearnerResult(
         if (keepsOtherMark) {
             return new Feedback(List.of("your mark is in the gradebook: it does not come from this report"));
         }
-        return mark.map(given -> new Feedback(given.account(), !given.account().isEmpty()))
+        return mark.map(given -> new Feedback(
+                        given.account(),
+                        Optional.of(given.points())
+                                .filter(any -> !given.account().isEmpty())))
                 .orElseGet(() -> new Feedback(
                         List.of("no final mark: " + problem.orElseThrow().text())));
     }

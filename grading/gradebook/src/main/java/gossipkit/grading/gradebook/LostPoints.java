@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.report.marking.Score;
+import gossipkit.grading.report.text.ReportMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
             return List.of(new LostPoints(Notice.Kind.FORBIDDEN, "the code scores 0, since it uses what is forbidden"));
         }
         List<LostPoints> losses = new ArrayList<>();
-        if (report.verdict() == Verdict.GRADED) {
+        if (report.verdict() == Verdict.GRADED && !report.isUntouchedStarter()) {
             lossFromUnfinishedChecks(report).ifPresent(losses::add);
         }
         if (!changedGiven.isEmpty() && !report.hasFullScore()) {
@@ -75,7 +76,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         return Optional.of(new LostPoints(
                 stopped > 0 ? Notice.Kind.LIMIT : Notice.Kind.NOT_RUN,
                 String.join(" and ", causes) + ", which " + cost,
-                Optional.of(Score.of(ifAllPassed))));
+                Optional.of(ReportMark.scoreOf(ifAllPassed))));
     }
 
     /** A copy that has passed, with all details of its failure left empty. */

@@ -88,7 +88,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
 
     private List<String> causes(RecordedMark old, RecordedMark now) {
         List<MarkFactor> factors = Stream.of(MarkFactor.values())
-                .filter(factor -> factor == MarkFactor.SCORE || !before.migrated())
+                .filter(factor -> factor.needsOnlyOldScore() || !before.migrated())
                 .filter(factor -> factor.explains(old, now))
                 .toList();
         List<String> causes = new ArrayList<>();
@@ -97,7 +97,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         } else if (factors.isEmpty() || factors.stream().anyMatch(MarkFactor::comesFromGrading)) {
             changedInputs(old, now).ifPresent(causes::add);
         }
-        factors.forEach(factor -> causes.add(factor.words + ": " + factor.valueIn(old) + " -> " + factor.valueIn(now)));
+        factors.forEach(factor -> causes.add(factor.change(old, now)));
         return causes;
     }
 

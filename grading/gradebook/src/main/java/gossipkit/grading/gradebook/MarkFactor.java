@@ -10,10 +10,12 @@ import gossipkit.grading.report.marking.MarkingScheme.Work;
 import gossipkit.grading.report.marking.Score;
 import java.math.BigDecimal;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The values that a final mark is computed from. {@link MarkChanges} compares them as text to explain a change. */
 public enum MarkFactor {
@@ -28,9 +30,12 @@ public enum MarkFactor {
     MARK("mark in --adjust"),
     PARTS("parts of the course"),
     PASS_MARK("pass mark"),
-    CAP("lowered by maxIfNotPassed to");
+    LIMIT("limit without a pass"),
+    STARTER("the untouched starter counts as 0"),
+    /** A limit that has lowered the whole sum. Only the records of releases up to 1.9.0 have it. */
+    CAP("the limit now applies only to the score of code that does not pass");
 
-    final String words;
+    private final String words;
 
     MarkFactor(String words) {
         this.words = words;
@@ -62,17 +67,20 @@ public enum MarkFactor {
                 .forEach((part, worth) -> factors.merge(PARTS, part + " " + worth, MarkFactor::join));
         terms.mark.ifPresent(set -> factors.put(MARK, set.points().toString()));
         factors.put(PASS_MARK, Integer.toString(scheme.passMark()));
-        result.mark()
-                .filter(Mark::capped)
-                .ifPresent(mark -> factors.put(CAP, mark.points().toString()));
+        result.mark().ifPresent(mark -> {
+            if (mark.rule() == Mark.Rule.LIMIT) {
+                factors.put(LIMIT, scheme.limit().orElseThrow().toString());
+            } else if (mark.rule() == Mark.Rule.STARTER && mark.score().tenths() > 0) {
+                factors.put(STARTER, "yes");
+            }
+        });
         return factors;
     }
 
     /** Whether this factor differs between two runs, in a way that affects the learner's result. */
     boolean explains(RecordedMark old, RecordedMark now) {
-        boolean noMarkSetByHand =
-                !old.factors().containsKey(MARK) && !now.factors().containsKey(MARK);
-        boolean inBoth = old.factors().containsKey(this) && now.factors().containsKey(this);
+        boolean noMarkSetByHand = !MARK.isIn(old) && !MARK.isIn(now);
+        boolean inBoth = isIn(old) && isIn(now);
         boolean bothMarked = old.hasMark() && now.hasMark();
         boolean passDiffers = bothMarked && old.passed() != now.passed();
         boolean isRelevant = switch (this) {
@@ -81,16 +89,53 @@ public enum MarkFactor {
             case CAN_PASS -> noMarkSetByHand && passDiffers;
             case LATE_COST -> noMarkSetByHand && inBoth && bothMarked;
             case MAX_DAYS -> noMarkSetByHand && inBoth && !bothMarked;
+            case LIMIT ->
+                noMarkSetByHand
+                        && bothMarked
+                        && !(CAP.isIn(old) && CAP.valueIn(old).equals(valueIn(now)));
+            case STARTER -> noMarkSetByHand && isIn(now);
+            case CAP -> noMarkSetByHand && bothMarked && !stepsAfterLimit(now).isEmpty();
             default -> noMarkSetByHand;
         };
         return isRelevant && !valueIn(old).equals(valueIn(now));
+    }
+
+    /** The change of a factor that {@link #explains} a mark, in words. */
+    String change(RecordedMark old, RecordedMark now) {
+        if (this == LIMIT && !isIn(old)) {
+            return "no pass limits the code to " + plain(new BigDecimal(valueIn(now)))
+                    + (LATE_DAYS.isIn(now) ? ", before late days are deducted" : "");
+        } else if (this == CAP && LIMIT.isIn(now)) {
+            return String.join("; ", stepsAfterLimit(now));
+        }
+        return this == STARTER || this == CAP ? words : words + ": " + valueIn(old) + " -> " + valueIn(now);
+    }
+
+    /** The steps of that mark which came before a {@link #CAP}. */
+    private static List<String> stepsAfterLimit(RecordedMark now) {
+        return Stream.of(
+                        Map.entry(PARTS, "the parts are now added after the limit"),
+                        Map.entry(LATE_DAYS, "late days are now deducted after the limit"),
+                        Map.entry(POINTS, "points in --adjust now count after the limit"))
+                .filter(step -> step.getKey().isIn(now))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Whether it can explain a change from a mark of which only the score was recorded. */
+    boolean needsOnlyOldScore() {
+        return this == SCORE || this == LIMIT || this == STARTER;
     }
 
     boolean comesFromGrading() {
         return this == SCORE || this == TESTS || this == CAN_PASS;
     }
 
-    String valueIn(RecordedMark mark) {
+    private boolean isIn(RecordedMark mark) {
+        return mark.factors().containsKey(this);
+    }
+
+    private String valueIn(RecordedMark mark) {
         return mark.factors().getOrDefault(this, "none");
     }
 

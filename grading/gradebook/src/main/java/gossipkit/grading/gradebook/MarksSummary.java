@@ -35,7 +35,7 @@ record MarksSummary(
     String text(Path out) {
         List<String> lines = new ArrayList<>();
         lines.add("marks: " + out.resolve(Gradebook.MARKS));
-        lines.add("  (the scores of the checks, after lateness and adjustments)");
+        lines.add("  (the scores of the checks, after the limit without a pass, lateness and adjustments)");
         lines.addAll(shortened(adjustmentLines()));
         lines.add("");
         lines.addAll(totalLines());
@@ -53,10 +53,7 @@ record MarksSummary(
 
     private List<String> adjustmentLines() {
         return results.stream()
-                .flatMap(result -> result
-                        .writtenMark()
-                        .filter(mark -> !mark.account().isEmpty())
-                        .stream()
+                .flatMap(result -> result.writtenMark().filter(Mark::adjusted).stream()
                         .map(mark -> "adjusted for " + roster.labelOf(result.learner()) + ": " + mark.remark()))
                 .map(line -> Harmless.line(line, LINE_CHARS_MAX))
                 .toList();
@@ -64,9 +61,15 @@ record MarksSummary(
 
     private List<String> totalLines() {
         List<String> lines = new ArrayList<>(List.of(sheet.total(), writtenLine()));
-        long capped = count(result -> result.writtenMark().filter(Mark::capped).isPresent());
-        if (capped > 0) {
-            lines.add(counted(capped, "mark is", "marks are") + " lowered by maxIfNotPassed");
+        long limited = countWritten(Mark.Rule.LIMIT);
+        if (limited > 0) {
+            lines.add(counted(limited, "score without a pass counts", "scores without a pass count") + " as "
+                    + scheme.limit().orElseThrow());
+        }
+        long starters = countWritten(Mark.Rule.STARTER);
+        if (starters > 0) {
+            lines.add(counted(starters, "learner has", "learners have")
+                    + " handed in the untouched starter, which counts as 0");
         }
         long locked = count(result -> result.is(MarkOmission.Kind.LOCKED));
         if (locked > 0) {
@@ -86,6 +89,11 @@ record MarksSummary(
         return lines;
     }
 
+    private long countWritten(Mark.Rule rule) {
+        return count(result ->
+                result.writtenMark().filter(mark -> mark.rule() == rule).isPresent());
+    }
+
     private long count(Predicate<LearnerResult> which) {
         return results.stream().filter(which).count();
     }
@@ -98,19 +106,8 @@ record MarksSummary(
             List<String> all = notices.stream().map(MarksSummary::line).toList();
             // Learners have seen these marks already, so no change may go unseen.
             lines.addAll(kind == Notice.Kind.CHANGE ? all : shortened(all));
-            if (kind == Notice.Kind.NOT_PASSED && scheme.passMark() > 0 && capAllowsPassMark()) {
-                lines.add(
-                        "  to keep such marks below the pass mark, set this for the lab in course.yaml: maxIfNotPassed: "
-                                + (scheme.passMark() - 1));
-            }
         });
         return lines;
-    }
-
-    private boolean capAllowsPassMark() {
-        return scheme.cap()
-                .map(cap -> cap.compareTo(Points.of(scheme.passMark())) >= 0)
-                .orElse(true);
     }
 
     private static String line(ListedNotice listed) {
@@ -119,7 +116,6 @@ record MarksSummary(
             case UNMATCHED, NO_MARK, NO_SUBMISSION -> "no mark for " + text;
             case NOT_WRITTEN -> "not written for " + text;
             case ZERO -> "0 points for " + text;
-            case NOT_PASSED -> "enough points, but no pass for " + text;
             case CHANGE -> "the upload changes " + text;
             default ->
                 "check " + text

@@ -69,10 +69,8 @@ record UnusedEntries(MarkingScheme scheme, HandInTracker handIns, LearnerTerms t
         if (Math.abs(change.tenths()) >= Math.abs(typed.tenths())) {
             return Optional.empty();
         }
-        String limit =
-                corrected.capped() || uncorrected.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
         return Optional.of(notice(
-                "\"points\" of " + typed + " change the mark by " + change + ", because " + limit,
+                "\"points\" of " + typed + " change the mark by " + change + ", because it stays between 0 and 100",
                 "to set the mark yourself, enter \"mark\" in place of \"points\" in --adjust"));
     }
 

@@ -19,6 +19,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -161,7 +162,8 @@ final class GradeCommand extends Subcommand {
         try (ProgressLine progress = terminal.progress("tests");
                 IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().check(sandbox.box(), !subject.isOfKit());
-            grade = TestsOnlyGrade.of(lab, path, seedOption.seed().forOwnTests(), sandbox, progress);
+            grade = TestsOnlyGrade.of(
+                    equipment.kit(), lab, path, seedOption.seed().forOwnTests(), sandbox, progress);
         }
         Map<String, String> files = grade.files(new MarkCoverage(lab.terms(), true, false).omissions());
         folder.ifPresent(target -> target.writeReports(files));
@@ -215,7 +217,7 @@ final class GradeCommand extends Subcommand {
         try (ProgressLine line = terminal.progress("checks")) {
             SubjectSources sources = subject.sources();
             if (!(subject instanceof Subject.Reference)) {
-                files = sources.selection();
+                files = StarterCode.of(equipment.kit(), subject.lab()).selectionOf(sources);
             }
             SubjectSources graded = item.map(Item::bonus).orElse(true) ? sources : sources.base();
             if (json || !terminal.isInteractive()) {

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,13 @@ record LastScores(Path file) {
     /** Remembers a grade of the whole lab. */
     void add(GradeReport report) {
         Properties scores = all();
+        String mark = ReportMark.points(report)
+                .filter(points -> !points.equals(report.score()))
+                .map(points -> ", mark " + points)
+                .orElse("");
         scores.setProperty(
-                report.lab().id(), report.score() + " of " + report.maxScore() + (report.passed() ? ", passed" : ""));
+                report.lab().id(),
+                report.score() + " of " + report.maxScore() + mark + (report.passed() ? ", passed" : ""));
         try {
             OutputFolder.writeFile(
                     file,

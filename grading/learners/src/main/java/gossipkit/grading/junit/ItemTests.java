@@ -16,6 +16,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -143,9 +144,17 @@ public final class ItemTests {
      * @param chosen as in {@link #tests}. If not, the poms let Maven print only a line for each red test
      */
     String finish(boolean chosen) {
-        return refusal.or(() -> lastStep.flatMap(steps::total))
+        return refusal.or(() -> lastStep.flatMap(steps::total).map(this::withFiles))
                 .map(report -> (chosen || refusal.isPresent() ? "" : leadingFailure(report)) + closingLines(report))
                 .orElse("");
+    }
+
+    /** A report tells by its files whether it is on the untouched starter. */
+    private GradeReport withFiles(GradeReport report) {
+        return starter instanceof Subject.Starter own
+                ? report.withFiles(StarterCode.of(own.kit(), lab)
+                        .selectionOf(compiled.orElseThrow().sources()))
+                : report;
     }
 
     /** The failure that {@code kit grade} leads to, in full. It becomes the one that {@code replay last} repeats. */

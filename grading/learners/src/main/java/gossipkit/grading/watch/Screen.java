@@ -151,9 +151,8 @@ record Screen(String subject, Paint paint) {
     /** Known as soon as each item was graded once. */
     private List<String> score(Grades grades) {
         return grades.newest()
-                .filter(report ->
-                        report.items().size() == report.lab().exercise().items().size())
-                .map(report -> List.of(score(report, grades.fresh())))
+                .filter(GradeReport::isOfWholeLab)
+                .map(report -> score(report, grades.fresh()).lines().toList())
                 .orElse(List.of());
     }
 
@@ -163,7 +162,8 @@ record Screen(String subject, Paint paint) {
                 .filter(item -> !fresh.contains(item.item()))
                 .count();
         if (old == 0 && report.guarantees().size() < report.lab().guarantees().size()) {
-            return "  score " + report.score() + " of " + report.maxScore() + ": the guarantees are not judged yet";
+            return "  score " + report.score() + " of " + report.maxScore() + ": the guarantees are not judged yet"
+                    + TextReport.markBelow(report);
         }
         return old == 0
                 ? TextReport.score(report, paint)

@@ -222,7 +222,7 @@ public final class Watch {
         private void graded(GradeReport report) {
             watched.graded(report);
             report.failures().forEach(check -> failed.add(check.id()));
-            tell(new Event.Graded(report));
+            tell(new Event.Graded(report.withFiles(watched.files())));
         }
 
         private void tell(Event event) {

@@ -1,14 +1,17 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.EditedSubject;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,9 +24,11 @@ public final class WatchedSubject implements AutoCloseable {
 
     private final String argument;
     private final Isolation isolation;
+    private final Subjects subjects;
     private final EditedSubject edited;
     private final SubjectLoader loader;
     private final Supplier<IsolatedSubjects> killable;
+    private Optional<FileSelection> files = Optional.empty();
     private boolean hasHung;
     private volatile IsolatedSubjects isolated;
 
@@ -41,6 +46,7 @@ public final class WatchedSubject implements AutoCloseable {
             Isolation isolation,
             Supplier<IsolatedSubjects> killable) {
         this.argument = argument;
+        this.subjects = subjects;
         this.edited = new EditedSubject(subjects, argument);
         this.loader = loader;
         this.isolation = isolation;
@@ -67,7 +73,14 @@ public final class WatchedSubject implements AutoCloseable {
         if (hasHung && isolated == null) {
             isolated = killable.get();
         }
-        return (hasHung ? isolated : loader).load(edited.sources().base());
+        SubjectSources sources = edited.sources().base();
+        files = StarterCode.of(subjects.kit(), sources.lab()).selectionOf(sources);
+        return (hasHung ? isolated : loader).load(sources);
+    }
+
+    /** The files that were loaded last. */
+    Optional<FileSelection> files() {
+        return files;
     }
 
     Isolation isolation() {

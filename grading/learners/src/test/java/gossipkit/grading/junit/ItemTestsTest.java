@@ -184,11 +184,9 @@ class ItemTestsTest {
         GradeReport grade = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining())
                 .grade(known(code), 1, Optional.empty());
         assertThat(tests.finish(false)).containsOnlyOnce("    found ");
-        assertThat(tests.finish(false).lines())
-                .endsWith(
-                        "swim: " + Result.of(grade),
-                        TextReport.score(grade, Paint.PLAIN),
-                        "  Next: " + Result.next(grade).orElseThrow());
+        assertThat(tests.finish(false))
+                .endsWith("\nswim: " + Result.of(grade) + "\n" + TextReport.score(grade, Paint.PLAIN) + "\n  Next: "
+                        + Result.next(grade).orElseThrow() + "\n");
     }
 
     private ItemTests testsOf(SubjectLoader loader) {

@@ -2,6 +2,9 @@ package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.text.ReportMark;
 import java.util.Optional;
 
 /**
@@ -12,8 +15,10 @@ import java.util.Optional;
  */
 public record CourseGrade(Points points, Optional<String> reason, Points finalMark) {
 
-    /** @param passed whether the final mark is a pass, which its other parts can make it although the code's is not */
-    public static CourseGrade of(GradeReport report, Points finalMark, boolean passed) {
-        return new CourseGrade(report.score(), passed ? Optional.empty() : MutantVerdict.reason(report), finalMark);
+    /** The mark's other parts can make it a pass although the code has too few points. */
+    public static CourseGrade of(GradeReport report) {
+        Mark mark = MarkingScheme.markWithFullParts(report.lab(), ReportMark.scoreOf(report));
+        return new CourseGrade(
+                report.score(), mark.passed() ? Optional.empty() : MutantVerdict.reason(report), mark.points());
     }
 }

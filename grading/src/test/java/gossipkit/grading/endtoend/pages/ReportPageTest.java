@@ -6,6 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.mutation.fixtures.Browser;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.platform.Reports;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -108,7 +110,8 @@ class ReportPageTest {
 
     @Test
     void aFinalMarkIsLargerThanTheScore() throws IOException {
-        Feedback mark = new Feedback(List.of("final mark: 9.0 of 100, not passed", "4 days late"), true);
+        Feedback mark =
+                new Feedback(List.of("final mark: 9.0 of 100, not passed", "4 days late"), Optional.of(Points.of(9)));
         browser.open(Files.writeString(
                 folder.resolve("marked.html"), new ReportPage(Reports.graded("mine"), "mine", 1, mark).html()));
 

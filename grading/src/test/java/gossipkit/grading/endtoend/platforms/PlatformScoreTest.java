@@ -73,7 +73,13 @@ class PlatformScoreTest {
         Files.writeString(work.resolve("Top.java"), "");
 
         assertThat(evaluate(grader("GRADED", "100.0", 0)).lines())
-                .containsExactly("<|--", ">./Top.java", ">./my src/swim/Answer.java", "--|>", "Grade :=>> 100.0");
+                .containsExactly(
+                        "<|--",
+                        "This grade is before lateness.",
+                        ">./Top.java",
+                        ">./my src/swim/Answer.java",
+                        "--|>",
+                        "Grade :=>> 100.0");
     }
 
     /** The jail server may have the kit of an earlier release, whose report says "no score" for these mistakes. */
@@ -108,7 +114,7 @@ class PlatformScoreTest {
         assertThat(autograde(grader("GRADED", score, status)).status()).isZero();
 
         assertThat(Files.readAllLines(kit.resolve("outputs")))
-                .containsExactly("status=" + colour, "summary=" + summary);
+                .containsExactly("status=" + colour, "summary=" + summary + ", before lateness");
     }
 
     /** Its report.txt lists the files that it was given. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param morePassedOver how many further files were not compiled
  * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
  * @param remarks notes for the learner about the compiled files
+ * @param isStarter whether the compiled files have the code of the lab's starter
  */
 public record FileSelection(
         String graded,
@@ -21,7 +22,8 @@ public record FileSelection(
         List<PassedOver> passedOver,
         int morePassedOver,
         List<String> notUtf8,
-        List<String> remarks) {
+        List<String> remarks,
+        boolean isStarter) {
 
     private static final int PASSED_OVER_MAX = 20;
     private static final int CHARS_MAX = 200;
@@ -49,7 +51,11 @@ public record FileSelection(
 
     public FileSelection withMore(List<String> moreRemarks) {
         List<String> all = Stream.concat(remarks.stream(), moreRemarks.stream()).toList();
-        return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, all);
+        return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, all, isStarter);
+    }
+
+    public FileSelection asStarter() {
+        return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, remarks, true);
     }
 
     /** Whether there was nothing to report: the graded file has the expected name, and all files were compiled. */

@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
  * @param hints how many hints a report gives for a failure, if the course fixes that number
  * @param dropped the ids of the tasks and checks that are not graded; {@link Item#GUARANTEES} stands for all guarantees
  * @param parts what each part of the final mark is worth, in the course's order; empty if only the code counts
- * @param maxIfNotPassed the highest final mark without a pass
+ * @param maxIfNotPassed the most that a score without a pass counts as
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
  * @param marking which checks run, and which of them earn points
  */

@@ -211,6 +211,11 @@ public record Lab(
         return project().index(Project.HIDDEN_TASKS, false).orElse(List.of()).contains(task.id());
     }
 
+    /** Whether this is the grader of an imported lab that learners can read. */
+    public boolean mayLackHiddenTests() {
+        return project().index(Project.HIDDEN_TASKS, false).isPresent();
+    }
+
     /** The same with no points for the tasks that this grader cannot grade. */
     Lab withVisiblePoints() {
         return with(passMark, task -> withholds(task) ? 0 : task.points(), classicMistakes, terms, java);

@@ -258,9 +258,26 @@ public record GradeReport(
         return ItemReport.failures(allItems());
     }
 
-    /** Whether it was graded, has enough points, and works. */
+    /** Whether it was graded, has enough points, and works. The untouched starter passes only a pass mark of 0. */
     public boolean passed() {
-        return hasEnoughPoints() && works();
+        return hasEnoughPoints() && works() && (lab().passMark() == 0 || !isUntouchedStarter());
+    }
+
+    /** Whether it has all tasks of the lab, so that it gets a mark. */
+    public boolean isOfWholeLab() {
+        return items.size() == lab().exercise().items().size()
+                && items.stream().noneMatch(task -> task.item().bonus());
+    }
+
+    /** Whether the work counts as 0. A starter that is a correct solution of all that the course grades does not. */
+    public boolean isUntouchedStarter() {
+        if (files.filter(FileSelection::isStarter).isEmpty() || !isOfWholeLab()) {
+            return false;
+        }
+        // A starter may pass all tests that learners get. It is then correct only if the course drops the real work.
+        boolean isConclusive =
+                !lab().mayLackHiddenTests() || !lab().terms().dropped().isEmpty();
+        return !(verdict == Verdict.GRADED && hasFullScore() && works() && isConclusive);
     }
 
     /** Whether all guarantees hold, and it shows no symptom of a classic mistake. */

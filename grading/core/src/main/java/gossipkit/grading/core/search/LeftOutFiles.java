@@ -42,7 +42,7 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
         List<PassedOver> passedOver = reasons.entrySet().stream()
                 .map(file -> new PassedOver(file.getKey(), file.getValue()))
                 .toList();
-        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks)
+        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks, false)
                 .withMore(remarksOnSimilarNames(used, reasons.keySet()));
     }
 

@@ -37,7 +37,6 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         GIVEN_FILE("A given file was changed", Answer.MARK_OR_POINTS),
         WRONG_TESTS("Tests fail on the reference", Answer.MARK_OR_POINTS),
         ZERO("The mark is 0", Answer.MARK_OR_POINTS),
-        NOT_PASSED("Enough points, but not passed", Answer.MARK),
         PLATFORM("The platform may store another mark", Answer.NONE),
         CHANGE("The upload changes a mark", Answer.NONE),
         COMMENT("The upload affects your comment", Answer.NONE),

@@ -41,7 +41,7 @@ public record CourseSummary(Lab lab, Lab card) {
         } else if (lab.marking() == Marking.ESSENTIAL) {
             lines.add("rules: false, so essential checks decide the points");
         }
-        lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("highest final mark without a pass: " + cap));
+        lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("without a pass, a score counts as at most " + cap));
         lab.terms()
                 .autograderPoints()
                 .ifPresent(most -> lines.add("points of the autograder on Gradescope: " + most.toPlainString()));
@@ -112,7 +112,7 @@ public record CourseSummary(Lab lab, Lab card) {
                     .filter(CheckInfo::essential)
                     .forEach(check ->
                             lines.add(check.id() + " is essential. Without it, code that fails it can earn points in "
-                                    + check.item().id() + ", perhaps even the untouched starter"));
+                                    + check.item().id()));
         }
         lines.addAll(notesOnClassicMistakes());
         lab.terms()

@@ -53,6 +53,6 @@ public final class NewCourse {
                 .map(item -> "      # " + item.id() + ": " + item.points() + (item.bonus() ? "  # bonus" : "") + "\n")
                 .collect(Collectors.joining());
         return "\n  " + lab + ":\n    # deadline: 2027-03-01 23:59 CET\n    # passMark: " + lab.passMark()
-                + "\n    # maxIfNotPassed: 50\n    points:\n" + points;
+                + "\n    points:\n" + points;
     }
 }

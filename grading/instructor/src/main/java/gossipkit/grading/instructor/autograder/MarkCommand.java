@@ -17,8 +17,10 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -36,6 +38,7 @@ import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.platform.UploadMark;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReportMark;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -94,7 +97,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         Optional<OwnTestsReport> tests =
                 equipment.kit().isLearners() ? Optional.empty() : Optional.of(gradeTests(upload, lab, seed));
         if (code.verdict() == Verdict.GRADER_ERROR) {
-            write(reports(code, new Feedback(List.of())));
+            write(reports(code, new Feedback(List.of()), Optional.empty()));
         } else if (tests.isPresent() && tests.get().verdict() == Verdict.GRADER_ERROR) {
             terminal.notice("no mark, because of the tests: " + OwnTestsText.notGraded(tests.get()));
             return ExitStatus.FAULT;
@@ -111,7 +114,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
             Optional<FileSelection> files = Optional.empty();
             try {
                 SubjectSources sources = upload.read(lab);
-                files = sources.selection();
+                files = StarterCode.of(equipment.kit(), lab).selectionOf(sources);
                 try (LoadedSubject loaded = sandbox.loadLast(sources)) {
                     return grader.grade(loaded, seed, Optional.empty()).withFiles(files);
                 }
@@ -141,18 +144,17 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         TestsOnlyGrade grade;
         try (IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().require(sandbox.box());
-            grade = new TestsOnlyGrade(
-                    TestsOnlyGrade.of(lab, folder.toString(), seed.forOwnTests(), sandbox, Progress.NONE)
-                            .report()
-                            .forUpload());
+            TestsOnlyGrade found = TestsOnlyGrade.of(
+                    equipment.kit(), lab, folder.toString(), seed.forOwnTests(), sandbox, Progress.NONE);
+            grade = new TestsOnlyGrade(found.report().forUpload(), found.isStarter());
         }
         if (grade.status() == ExitStatus.FAULT) {
             write(grade.files(List.of()));
         } else {
             mark(
                     lab,
-                    Map.of(Work.TESTS, scoreOf(grade.report())),
-                    account -> grade.files(account.paragraphs()),
+                    Map.of(Work.TESTS, grade.score()),
+                    mark -> grade.files(mark.account().paragraphs()),
                     (account, score) -> GradescopeReport.ofTests(
                             grade.files(account.paragraphs()).get("report.txt"), score));
         }
@@ -160,13 +162,13 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     }
 
     private void markCode(GradeReport code, Optional<OwnTestsReport> tests) {
-        Map<Work, Score> scores = new EnumMap<>(Map.of(Work.CODE, Score.of(code)));
-        tests.ifPresent(report -> scores.put(Work.TESTS, scoreOf(report)));
+        Map<Work, Score> scores = new EnumMap<>(Map.of(Work.CODE, ReportMark.scoreOf(code)));
+        tests.ifPresent(report -> scores.put(Work.TESTS, Score.of(report.score(), OwnTestsText.result(report))));
         Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
         mark(
                 code.lab(),
                 scores,
-                account -> reports(code, account.aboveChecks()),
+                mark -> reports(code, mark.account().aboveChecks(), Optional.of(mark.points())),
                 (account, score) -> GradescopeReport.marked(
                         code,
                         hint.steps(code.lab()),
@@ -175,30 +177,27 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
                         onTests));
     }
 
-    private static Score scoreOf(OwnTestsReport tests) {
-        return Score.of(tests.score(), OwnTestsText.result(tests));
-    }
-
-    /** Computes the mark, and writes all files. Both functions get its account; the second also Gradescope's score. */
+    /** Computes the mark, and writes all files. The second function gets its account and Gradescope's score. */
     private void mark(
             Lab lab,
             Map<Work, Score> scores,
-            Function<Feedback, Map<String, String>> reports,
+            Function<UploadMark, Map<String, String>> reports,
             BiFunction<Feedback, Double, String> gradescope) {
         Optional<GradescopeMetadata> metadata = metadataFile.map(GradescopeMetadata::read);
         long lateDays = metadata.map(known -> known.lateDays(lab.terms())).orElse(0L);
         MarkCoverage coverage = new MarkCoverage(lab.terms(), scores.containsKey(Work.TESTS), metadata.isPresent());
         UploadMark mark = UploadMark.of(lab.passMark(), coverage, scores, lateDays);
-        Map<String, String> files = reports.apply(mark.account());
+        Map<String, String> files = reports.apply(mark);
         files.put("mark.txt", mark.points() + "\n");
         metadata.ifPresent(known ->
                 files.put("gradescope.json", gradescope.apply(mark.account(), known.scale(mark.points(), coverage))));
         write(files);
     }
 
-    private Map<String, String> reports(GradeReport code, Feedback explanation) {
+    private Map<String, String> reports(GradeReport code, Feedback explanation, Optional<Points> mark) {
         Lab lab = code.lab();
-        return new TreeMap<>(ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), explanation));
+        return new TreeMap<>(
+                ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), explanation, mark));
     }
 
     private void write(Map<String, String> files) {

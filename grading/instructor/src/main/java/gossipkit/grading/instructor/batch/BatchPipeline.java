@@ -44,8 +44,14 @@ public final class BatchPipeline implements AutoCloseable {
     /** Reports whose scores go into a gradebook. */
     public interface ScoredReports extends Reports {
 
-        /** Empty if the result's verdict has no score. */
-        Optional<Score> scoreOf(JobResult result);
+        /** Notes what the score of those sources depends on beside their result, such as being the starter. */
+        void inspect(Submission submission, SubjectSources sources);
+
+        /** The score that {@code write} enters, once the sources are inspected. Empty if the verdict has none. */
+        Optional<Score> scoreOf(Submission submission, JobResult result);
+
+        /** The score that {@code write} enters for what cannot be graded. Empty if the verdict has none. */
+        Optional<Score> scoreOf(Submission submission, Ungradable why);
     }
 
     private final BatchOrder order;

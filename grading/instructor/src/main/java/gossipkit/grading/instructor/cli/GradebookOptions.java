@@ -7,7 +7,6 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.ExportRecord;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.ImportFile;
@@ -150,7 +149,7 @@ final class GradebookOptions {
                 lab.passMark(),
                 isMarkOfLab ? course.parts() : Map.of(),
                 latePolicy(course, kept),
-                course.maxIfNotPassed().filter(any -> isMarkOfLab).map(Points::of));
+                MarkingScheme.limitOf(lab.passMark(), course).filter(any -> isMarkOfLab));
         Optional<Table> table = kept.table("roster", roster, Roster.LAYOUT);
         Optional<Roster> learners = table.map(Roster::of);
         learners.ifPresent(known -> known.teams().addLab(lab.id()));

@@ -4,13 +4,9 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.instructor.batch.QueueAddress;
-import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.report.CourseMarking;
-import gossipkit.grading.report.marking.Mark;
-import gossipkit.grading.report.marking.MarkingScheme;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -51,13 +47,7 @@ final class InstructorOptions {
         Optional<CourseMarking> markingOf(Equipment equipment, Lab lab) {
             return Optional.of(Labs.of(lab.id()))
                     .filter(CourseMarking::isChanged)
-                    .map(inCourse -> new CourseMarking(
-                            equipment.kit(), inCourse, one -> explainedRun(equipment, one), Seeds::inCourse));
-        }
-
-        private static CourseGrade inCourse(GradeReport report) {
-            Mark mark = MarkingScheme.markOfCode(report);
-            return CourseGrade.of(report, mark.points(), mark.passed());
+                    .map(inCourse -> new CourseMarking(equipment.kit(), inCourse, one -> explainedRun(equipment, one)));
         }
 
         /** The same with whole reports, as a learner gets them. This takes longer. */

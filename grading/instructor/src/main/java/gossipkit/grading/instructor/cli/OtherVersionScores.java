@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.instructor.batch.BatchPipeline;
@@ -25,19 +25,20 @@ record OtherVersionScores(BatchPipeline.ScoredReports reports, Gradebook gradebo
     }
 
     @Override
+    public void found(Submission version, SubjectSources sources) {
+        reports.inspect(version, sources);
+    }
+
+    @Override
     public Grade write(Submission version, JobResult result) {
-        Optional<Score> score = reports.scoreOf(result);
+        Optional<Score> score = reports.scoreOf(version, result);
         enter(version, score, "the grader failed on it");
         return new Grade(version.name(), score.isPresent() ? Verdict.GRADED : Verdict.GRADER_ERROR, false);
     }
 
     @Override
     public void write(Submission version, Ungradable why, boolean wasRead) {
-        enter(
-                version,
-                Optional.of(Score.of(Points.ZERO, why.reason()))
-                        .filter(any -> why.verdict().hasScore()),
-                why.reason());
+        enter(version, reports.scoreOf(version, why), why.reason());
     }
 
     private void enter(Submission version, Optional<Score> score, String whyNone) {

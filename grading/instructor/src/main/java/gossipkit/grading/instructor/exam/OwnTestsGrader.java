@@ -11,6 +11,7 @@ import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -134,5 +135,9 @@ public final class OwnTestsGrader {
                 grade.reason().map(Harmless::block),
                 results,
                 grade.verdict() == Verdict.GRADED ? points.scores(known, results) : List.of());
+    }
+
+    StarterCode starterCode() {
+        return StarterCode.of(kit, lab);
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the reports and marks of {@code kit batch --tests}. */
 public final class TestsReports implements BatchPipeline.ScoredReports {
@@ -35,6 +38,8 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
     private final boolean hideMutants;
     private final long seed;
 
+    private final StarterCode starterCode;
+    private final Set<String> starters = ConcurrentHashMap.newKeySet();
     private final List<TestsClassReport.Row> rows = new ArrayList<>();
 
     /** @param hideMutants whether learners' reports number the mutants instead of naming them */
@@ -43,15 +48,31 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         this.grader = grader;
         this.gradebook = gradebook;
         this.hideMutants = hideMutants;
+        this.starterCode = grader.starterCode();
         this.seed = order.seed().forOwnTests();
     }
 
     @Override
-    public synchronized Optional<Score> scoreOf(JobResult result) {
-        OwnTestsReport report = grader.report("another version", seed, (TestsGrade) result);
-        return report.verdict().hasScore()
-                ? Optional.of(Score.of(report.score(), OwnTestsText.result(report)))
-                : Optional.empty();
+    public void inspect(Submission submission, SubjectSources sources) {
+        if (order.lab().isTestsOnly() && starterCode.matches(sources)) {
+            starters.add(submission.name());
+        }
+    }
+
+    @Override
+    public synchronized Optional<Score> scoreOf(Submission submission, JobResult result) {
+        return scoreOf(submission, grader.report(submission.name(), seed, (TestsGrade) result));
+    }
+
+    @Override
+    public Optional<Score> scoreOf(Submission submission, Ungradable why) {
+        return scoreOf(submission, TestsGrade.of(why, NOT_RUN));
+    }
+
+    private Optional<Score> scoreOf(Submission submission, OwnTestsReport report) {
+        return Optional.of(Score.of(report.score(), OwnTestsText.result(report)))
+                .map(score -> score.withStarter(starters.contains(submission.name())))
+                .filter(any -> report.verdict().hasScore());
     }
 
     @Override
@@ -61,6 +82,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
 
     @Override
     public void found(Submission submission, SubjectSources sources) {
+        inspect(submission, sources);
         gradebook.inputs().add(submission.name(), Input.TESTS, GradeKey.hash(sources));
         gradebook.inputs().add(submission.name(), Input.MUTANTS, grader.hash());
     }
@@ -77,11 +99,10 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         // If tests are only a part of the mark, they are graded first, and the code's report has the final mark.
         boolean isPartOfMark = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
-        if (report.verdict().hasScore()) {
-            gradebook.enter(name, MarkingScheme.Work.TESTS, Score.of(report.score(), result));
-        } else {
-            gradebook.withhold(name, isPartOfMark ? "tests: " + result : result);
-        }
+        scoreOf(submission, report)
+                .ifPresentOrElse(
+                        score -> gradebook.enter(name, MarkingScheme.Work.TESTS, score),
+                        () -> gradebook.withhold(name, isPartOfMark ? "tests: " + result : result));
         List<String> feedback = new ArrayList<>(
                 isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);

@@ -11,6 +11,7 @@ import gossipkit.grading.core.engine.SourceHashes;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.report.text.TextReport;
@@ -83,6 +84,12 @@ final class BuiltGrader {
                 .put(
                         Fingerprint.RESOURCE,
                         Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
+        for (Lab lab : labs) {
+            modules.get("gossipkit-core")
+                    .put(
+                            StarterCode.pathInJar(lab),
+                            StarterCode.of(kit, lab).text().getBytes(StandardCharsets.UTF_8));
+        }
         libraries = new GraderLibraries(kit, labs, use);
         if (use == Use.PROJECTS) {
             // A handout has the libraries of its projects as files, and they need nothing of the built-in labs.

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.ClassicMistake;
-import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Marking;
@@ -56,11 +55,8 @@ final class CourseInstructions {
         this.defaults = defaults;
     }
 
-    /** Returns the page with that file name, adapted to the course; unchanged if the course changes nothing. */
+    /** Returns the page with that file name, adapted to the course. */
     String page(String name, String original) {
-        if (changesNothing()) {
-            return original;
-        }
         Words words = name.endsWith(".fr.md") ? Words.FRENCH : Words.ENGLISH;
         String text = original.replace("\r\n", "\n");
         for (Item item : defaults.items()) {
@@ -92,7 +88,7 @@ final class CourseInstructions {
     }
 
     private String withNoteBelowTitle(String name, String text, Words words) {
-        if (name.startsWith("README") && !summary(words).isEmpty()) {
+        if (name.startsWith("README")) {
             return addBelow(TITLE, text, summary(words));
         }
         if (name.equals("GUIDE.md") && lab.marking().isShort()) {
@@ -101,10 +97,9 @@ final class CourseInstructions {
         return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
     }
 
-    /** What the course sets, as a paragraph; empty if it sets nothing. */
+    /** What the course sets, and how a score becomes a mark, as a paragraph. */
     String terms() {
-        String summary = summary(Words.ENGLISH);
-        return summary.isEmpty() ? "" : "> " + summary + "\n\n";
+        return "> " + summary(Words.ENGLISH) + "\n\n";
     }
 
     /** Rewrites or removes what holds only if all rules earn points: their hours, the guide, and the debrief's start. */
@@ -134,13 +129,6 @@ final class CourseInstructions {
         return TWO_MISTAKES
                 .matcher(text)
                 .replaceAll(found -> counted.contains(found.group(1)) && counted.contains(found.group(2)) ? "$0" : "");
-    }
-
-    private boolean changesNothing() {
-        return lab.terms().equals(CourseTerms.NONE)
-                && lab.java() == JavaRelease.DEFAULT
-                && !changesMarking()
-                && lab.classicMistakes().equals(defaults.classicMistakes());
     }
 
     private boolean changesMarking() {
@@ -193,7 +181,7 @@ final class CourseInstructions {
         List<String> lines = new ArrayList<>();
         lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(MarkdownText.escape(name))));
         lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(MarkdownText.escape(time))));
-        lines.addAll(words.marking().lines(lab.terms()));
+        lines.addAll(words.marking().lines(lab));
         if (lab.java() != JavaRelease.DEFAULT) {
             lines.add("Java " + lab.java().number());
         }

@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,8 @@ record MarkingNotice(
         String maxDays,
         String noLateWork,
         String parts,
-        String cap) {
+        String limit,
+        String starter) {
 
     static final MarkingNotice ENGLISH = new MarkingNotice(
             "Each day begun after the deadline costs %s of 100 points",
@@ -25,7 +28,8 @@ record MarkingNotice(
             "Late work gets no mark after day %d",
             "Late work gets no mark",
             "Parts of the final mark, out of 100: %s",
-            "If you do not pass, your final mark is at most %d of 100");
+            "If your work does not pass, its score counts as at most %d of 100",
+            "The untouched starter counts as 0");
 
     static final MarkingNotice FRENCH = new MarkingNotice(
             "Points retirés par jour de retard entamé : %s sur 100",
@@ -34,17 +38,20 @@ record MarkingNotice(
             "Un travail en retard n'est plus noté après le jour %d",
             "Un travail en retard n'est pas noté",
             "Composantes de la note finale, sur 100 : %s",
-            "En cas d'échec, votre note finale est d'au plus %d sur 100");
+            "Si votre travail ne réussit pas, ses points comptent pour au plus %d sur 100",
+            "Le squelette rendu tel quel compte pour 0");
 
-    /** A line of Markdown for each rule that the course sets. */
-    List<String> lines(CourseTerms terms) {
+    /** A line of Markdown for each rule that applies in that lab. */
+    List<String> lines(Lab lab) {
+        CourseTerms terms = lab.terms();
         List<String> lines = new ArrayList<>(terms.late().map(this::lateness).orElse(List.of()));
         if (!terms.parts().isEmpty()) {
             lines.add(parts.formatted(terms.parts().entrySet().stream()
                     .map(part -> MarkdownText.escape(part.getKey()) + " " + part.getValue())
                     .collect(Collectors.joining(", "))));
         }
-        terms.maxIfNotPassed().ifPresent(most -> lines.add(cap.formatted(most)));
+        MarkingScheme.limitOf(lab.passMark(), terms).ifPresent(most -> lines.add(limit.formatted(most.tenths() / 10)));
+        lines.add(starter);
         return lines;
     }
 

@@ -18,6 +18,8 @@ final class Agreement {
 
     private static final String CONTRACT = "report.json";
 
+    private static final List<String> WITH_MARK = List.of("gradescope.json", "classroom.json");
+
     private Agreement() {}
 
     /** What does not agree; empty if all does. */
@@ -27,20 +29,24 @@ final class Agreement {
 
     static List<String> disagreements(Map<String, String> files) {
         Told contract = ReportReader.read(CONTRACT, files.get(CONTRACT));
+        BigDecimal mark = ReportReader.markIn(files.get("report.txt")).orElse(contract.score());
         List<String> found = new ArrayList<>();
-        files.forEach((name, content) -> differences(ReportReader.read(name, content), contract)
-                .forEach(difference -> found.add(name + ": " + difference)));
+        files.forEach((name, content) -> {
+            BigDecimal total = WITH_MARK.contains(name) ? mark : contract.score();
+            differences(ReportReader.read(name, content), contract, total)
+                    .forEach(difference -> found.add(name + ": " + difference));
+        });
         return found;
     }
 
-    /** What one says that the other does not, and what it contradicts itself in. */
-    private static List<String> differences(Told one, Told other) {
+    /** Where one file differs from the other, or from the total that it must have. */
+    private static List<String> differences(Told one, Told other, BigDecimal total) {
         List<String> found = new ArrayList<>();
-        addIfDifferent(found, "score", one.score(), other.score());
+        addIfDifferent(found, "score", one.score(), total);
         addIfDifferent(found, "maximum", one.maxScore(), other.maxScore());
         if (!one.items().isEmpty()) {
             BigDecimal sum = one.items().values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
-            addIfDifferent(found, "sum", sum, one.score());
+            addIfDifferent(found, "sum", sum, other.score());
         }
         TreeSet<String> ids = new TreeSet<>(one.items().keySet());
         ids.addAll(other.items().keySet());

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +31,8 @@ final class ReportReader {
     private static final Pattern TEXT_ITEM =
             Pattern.compile("(?:\\A(?:.+\\n)+\\n|\\G)  (\\w+) +\\w+ +\\[[#.]{10}\\] +([\\d.]+) / +\\d+.*\\n");
     private static final Pattern TEXT_SCORE = Pattern.compile(
-            "^  score ([\\d.]+) of (\\d+), [^\\n]*\\n(?:  bonus [\\d.]+ of 100, xp \\d+\\n)?\\z", Pattern.MULTILINE);
+            "^  score ([\\d.]+) of (\\d+), [^\\n]*\\n(?:  mark of the code: ([\\d.]+) .*\\n)?(?:  bonus [\\d.]+ of 100, xp \\d+\\n)?\\z",
+            Pattern.MULTILINE);
     private static final Pattern MARKDOWN_ITEM =
             Pattern.compile("(?:-\\|\\n|\\G)\\| \\d+ \\| `(\\w+)` \\| \\w+ \\| ([\\d.]+) \\|.*\\n");
     private static final Pattern MARKDOWN_SCORE = Pattern.compile("\\A# .+: ([\\d.]+) of (\\d+)");
@@ -50,7 +52,7 @@ final class ReportReader {
     /**
      * What one file says of a grade.
      *
-     * @param score the points in all
+     * @param score the points in all; in the files for platforms, the mark
      * @param maxScore what they are out of
      * @param items the points of each item by its id; empty if there is no grade
      */
@@ -77,6 +79,16 @@ final class ReportReader {
         } catch (ParserConfigurationException | SAXException | IOException e) {
             throw new GraderFault("a report cannot be read back", e);
         }
+    }
+
+    /** The mark that report.txt shows below the score; empty if the mark is the score. */
+    static Optional<BigDecimal> markIn(String text) {
+        return TEXT_SCORE
+                .matcher(text)
+                .results()
+                .findFirst()
+                .map(found -> found.group(3))
+                .map(BigDecimal::new);
     }
 
     private static Told json(JsonNode root) {

@@ -18,6 +18,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -261,7 +262,7 @@ public final class Verification {
         Map<String, byte[]> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
         Optional<FileSelection> files = subject == reference
                 ? Optional.empty()
-                : Ungradable.orFault(subject::sources).selection();
+                : StarterCode.of(subjects.kit(), lab).selectionOf(Ungradable.orFault(subject::sources));
         GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
         int hints = Labs.of(lab.id()).terms().hints().orElse(1);
         return ReportFiles.ofGrade(here, subject.argument(), hints).entrySet().stream()

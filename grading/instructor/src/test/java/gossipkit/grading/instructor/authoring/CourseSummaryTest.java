@@ -14,7 +14,7 @@ class CourseSummaryTest {
         Lab lab = CourseLabs.of("swim", "points: {fanout_limit: 0, refutation: 25}, maxIfNotPassed: 45");
         CourseSummary summary = new CourseSummary(lab, Labs.whole("swim"));
 
-        assertThat(summary.changes()).contains("highest final mark without a pass: 45");
+        assertThat(summary.changes()).contains("without a pass, a score counts as at most 45");
         assertThat(summary.consequences())
                 .anyMatch(line -> line.contains(
                         "still prevent a pass: " + lab.classicMistakes().get(0)));

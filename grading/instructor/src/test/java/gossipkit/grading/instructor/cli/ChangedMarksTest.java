@@ -2,7 +2,10 @@ package gossipkit.grading.instructor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.Schemas;
+import gossipkit.grading.report.marking.MarkingScheme.Work;
+import gossipkit.grading.report.marking.Score;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangedMarksTest {
+    private static final String LATE_DAY = ", \"LATE_DAYS\": \"1\", \"LATE_COST\": \"10\", \"MAX_DAYS\": \"none\"";
+
     private MarksDesk desk;
 
     @BeforeEach
@@ -51,6 +56,48 @@ class ChangedMarksTest {
         desk.course("passMark: 80");
 
         assertThat(desk.run(75)).contains("75.0 passed -> 75.0 not passed; pass mark: 70 -> 80\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            passMark: 70       | 0 | 90.0 | ``                | 69.0 not passed; no pass limits the code to 69
+            passMark: 70       | 1 | 80.0 | ``                | 59.0 not passed; no pass limits the code to 69, before late days are deducted
+            maxIfNotPassed: 50 | 1 | 50.0 | `, "CAP": "50.0"` | 40.0 not passed; late days are now deducted after the limit
+            """)
+    void aMarkOfRelease190MovesWithTheRuleThatMovedIt(String course, int days, String old, String cap, String change) {
+        desk.course(course);
+        recordOf190(old, false, (days == 0 ? "" : LATE_DAY) + cap);
+        Score broken = Score.of(Points.of(90), "broken").withCause("it breaks a guarantee");
+
+        assertThat(desk.run(Work.CODE, broken, desk.table("late", "Emmy," + days)))
+                .contains("Emmy: " + old + " not passed -> " + change + "\n");
+    }
+
+    @Test
+    void lateCodeThatPassesIsNoLongerLimited() {
+        desk.course("passMark: 85, maxIfNotPassed: 50");
+        recordOf190("50.0", false, LATE_DAY + ", \"CAP\": \"50.0\"");
+
+        assertThat(desk.run(90, desk.table("late", "Emmy,1")))
+                .contains("-> 80.0 not passed; the limit now applies only to the score of code that does not pass\n");
+    }
+
+    @Test
+    void theStarterIsNamedAsTheCause() {
+        recordOf190("90.0", true, "");
+
+        assertThat(desk.run(Work.CODE, Score.of(Points.of(90), "stubs").withStarter(true)))
+                .contains("Emmy: 90.0 passed -> 0.0 not passed; the untouched starter counts as 0\n");
+    }
+
+    /** Replaces the record of a run with one as release 1.9.0 wrote it for a score of 90. */
+    private void recordOf190(String mark, boolean passed, String moreFactors) {
+        desk.run(90);
+        desk.write("out/marks.json", """
+                {"lab": "versions", "migrated": false, "marks": [{"key": "", "name": "Emmy", "submission": "Emmy_7",
+                 "mark": "%s", "passed": %s, "remark": "", "inputs": {"KIT": "1.9.0"},
+                 "factors": {"SCORE": "90.0", "CAN_PASS": "%s", "PASS_MARK": "70"%s}}]}
+                """.formatted(mark, passed, passed ? "yes" : "no", moreFactors));
     }
 
     @Test

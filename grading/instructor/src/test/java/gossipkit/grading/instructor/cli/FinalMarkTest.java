@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,9 +102,9 @@ class FinalMarkTest {
 
     @Test
     void onlyAMarkThatTheInstructorSetsMakesUpForAGuarantee() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
+        Score broken = Score.of(Points.of(90), "broken").withCause("it breaks a guarantee");
         desk.run(MarkingScheme.Work.CODE, broken, desk.table("adjust", "Emmy,20,effort"));
-        assertThat(desk.account()).startsWith("final mark: 100.0 of 100, not passed");
+        assertThat(desk.account()).startsWith("final mark: 89.0 of 100, not passed");
 
         desk.course(LATE + ", " + PARTS);
         desk.run(MarkingScheme.Work.CODE, broken, desk.table("adjust", "name,mark,days,reason~Emmy,75,9,oral exam"));

@@ -16,6 +16,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import gossipkit.grading.report.marking.Score;
+import gossipkit.grading.report.text.ReportMark;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ class FinalPassTest {
 
     private static final GradeHeader HEADER =
             new GradeHeader("1.0.0", Swim.LAB, MarksDesk.EMMY, OptionalLong.of(1), Isolation.NONE);
-    private static final Score NOT_COMPILED = Score.of(new GradeReport(
+    private static final Score NOT_COMPILED = ReportMark.scoreOf(new GradeReport(
             HEADER,
             Verdict.NOT_COMPILED,
             Optional.of("A.java:3: ';' expected\n    return x\n            ^"),
@@ -47,26 +48,26 @@ class FinalPassTest {
     }
 
     @Test
-    void zerosAndHighMarksThatDoNotPassArePointedOut() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
+    void theLimitAndTheStarterAreCountedButOnlyAnotherZeroIsANotice() {
+        Score broken = Score.of(Points.of(90), "broken").withCause("it breaks a guarantee");
 
         assertThat(desk.run(Work.CODE, broken))
-                .contains("enough points, but no pass for Emmy")
-                .containsOnlyOnce("course.yaml: maxIfNotPassed: 69");
-        assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.NOT_PASSED);
-        assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
+                .contains("1 score without a pass counts as 69.0", "no notices")
+                .doesNotContain("adjusted for");
+        assertThat(desk.run(Work.CODE, Score.of(Points.ZERO, "nothing").withStarter(true)))
+                .contains("1 learner has handed in the untouched starter", "no notices");
+        assertThat(desk.run(0)).contains("0 points for Emmy");
         assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.ZERO);
     }
 
     @Test
-    void aCourseCanLimitTheMarksThatDoNotPass() {
-        Score broken = new Score(Points.of(95), "broken", "95", Optional.of("it breaks a guarantee"), true);
+    void aCourseCanSetAnotherLimit() {
         desk.course("maxIfNotPassed: 40");
 
-        assertThat(desk.run(Work.CODE, broken)).contains("1 mark is lowered").doesNotContain("lowers no mark");
+        desk.run(Work.CODE, Score.of(Points.of(95), "broken").withCause("it breaks a guarantee"));
+
         assertThat(desk.account())
-                .startsWith("final mark: 40.0 of 100, not passed")
-                .endsWith("without a pass, the mark is at most 40.0");
+                .startsWith("final mark: 40.0 of 100, not passed", "broken (without a pass, it counts as 40.0)");
         assertThat(desk.run(70)).contains("-> 70.0 passed");
         assertThat(desk.run(30)).contains("-> 30.0 not passed");
         assertThat(desk.run(30, desk.table("adjust", "name,mark,reason~Emmy,60,oral")))
@@ -123,7 +124,7 @@ class FinalPassTest {
                 .withGuarantees(List.of(CheckReport.of(guarantee)));
         desk.course("parts: {code: 20, essay: 80}");
 
-        desk.run(Work.CODE, Score.of(report), desk.table("adjust", "name,essay~Emmy,80"));
+        desk.run(Work.CODE, ReportMark.scoreOf(report), desk.table("adjust", "name,essay~Emmy,80"));
 
         assertThat(desk.out("final.csv")).content().contains(",80.0," + passed);
     }

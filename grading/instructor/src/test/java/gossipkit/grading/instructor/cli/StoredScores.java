@@ -65,7 +65,7 @@ public final class StoredScores {
             int score = code.contains("TODO") ? 0 : Integer.parseInt(code.replaceAll("\\D", ""));
             Optional<String> obstacle = Optional.of("it breaks a guarantee").filter(any -> score % 10 == 5);
             book.inputs().add(one.name(), Input.CODE, GradeKey.hash(sources));
-            book.enter(one.name(), Work.CODE, new Score(Points.of(score), "read", "read", obstacle, true));
+            book.enter(one.name(), Work.CODE, new Score(Points.of(score), 100, "read", "read", obstacle, true, false));
         } catch (Ungradable why) {
             book.withhold(one.name(), why.reason());
         }

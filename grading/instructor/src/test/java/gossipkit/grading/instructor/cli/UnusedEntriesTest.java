@@ -47,7 +47,6 @@ class UnusedEntriesTest {
     @CsvSource(delimiter = '|', textBlock = """
             parts: {code: 90, essay: 10} | name,essay~Kurt,5                   | "essay" does not count
             parts: {code: 90, essay: 10} | name,essay,mark,reason~Emmy,5,70,x  | "essay" does not count
-            maxIfNotPassed: 10           | name,points,reason~Emmy,5,x         | maxIfNotPassed limits it
             deadline: 2027-03-01 12:00   | name,until~Emmy,2027-03-01 12:00    | the deadline itself
             """)
     void aCellThatTheCourseLeavesWithoutEffectGetsANotice(String course, String table, String notice) {

@@ -34,10 +34,13 @@ class CourseInstructionsTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void withoutACourseAPageStaysAsItIs(Lab lab) {
+    void withoutACourseAPageGetsOnlyTheRulesForTheMark(Lab lab) {
         String readme = original(lab, "README.md");
+        String rules = "\n\n> - If your work does not pass, its score counts as at most 69 of 100"
+                + "\n> - The untouched starter counts as 0";
 
-        assertThat(new CourseInstructions(lab, lab).page("README.md", readme)).isEqualTo(readme);
+        assertThat(new CourseInstructions(lab, lab).page("README.md", readme))
+                .isEqualTo(readme.replaceFirst("\\n", rules + "\n"));
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -15,6 +14,7 @@ import gossipkit.grading.mutation.IncrementalMatrix;
 import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.report.marking.MarkingScheme;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,10 +25,8 @@ import java.util.function.Function;
  *
  * @param lab with the course's settings
  * @param runs gives the run of a lab's checks
- * @param finalMark computes the course's mark and verdict for a grade
  */
-public record CourseMarking(
-        KitFolder kit, Lab lab, Function<Lab, MutantRun> runs, Function<GradeReport, CourseGrade> finalMark) {
+public record CourseMarking(KitFolder kit, Lab lab, Function<Lab, MutantRun> runs) {
 
     /** Whether the course marks that lab's code in any other way than its lab.yaml does. */
     public static boolean isChanged(Lab lab) {
@@ -72,11 +70,11 @@ public record CourseMarking(
 
     /** A whole grade of the mutant in this course, with the guarantees. */
     CourseGrade grade(KnownMutant mutant) {
-        return finalMark.apply(runs.apply(lab).gradeAsSubmission(mutant));
+        return CourseGrade.of(runs.apply(lab).gradeAsSubmission(mutant));
     }
 
     /** Changes whenever a setting does on which {@link #grade} depends. */
     String settings() {
-        return Fingerprint.of(lab) + lab.terms().parts() + lab.terms().maxIfNotPassed();
+        return Fingerprint.of(lab) + lab.terms().parts() + MarkingScheme.limitOf(lab.passMark(), lab.terms());
     }
 }

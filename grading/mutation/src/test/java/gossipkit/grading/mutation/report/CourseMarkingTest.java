@@ -9,7 +9,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.mutation.CourseGrade;
 import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
@@ -27,11 +26,8 @@ class CourseMarkingTest {
     private final Equipment kit = Equipment.ofKit();
 
     private MarkingCost costIn(Lab lab) {
-        CourseMarking marking = new CourseMarking(
-                kit.kit(),
-                lab,
-                one -> new MutantRun(kit.subjects(), kit.grader(one), 1, 1),
-                report -> CourseGrade.of(report, report.score(), report.passed()));
+        CourseMarking marking =
+                new CourseMarking(kit.kit(), lab, one -> new MutantRun(kit.subjects(), kit.grader(one), 1, 1));
         Optional<MarkingCost> cost =
                 marking.knownCost(KnownMutants.of(lab, kit.mutants().get()));
         assumeTrue(cost.isPresent(), "the record is stale: run grading/kit mutants --record");

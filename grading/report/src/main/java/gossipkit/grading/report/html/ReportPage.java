@@ -12,6 +12,7 @@ import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.OpenTodos;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.Result;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,11 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
     /** What all is worth, in tenths of points. */
     public int tenthsMax() {
         return Points.of(report.maxScore()).tenths();
+    }
+
+    /** The line with the mark of the code; empty if that is the score. */
+    public Optional<String> mark() {
+        return ReportMark.line(report);
     }
 
     /** The pass mark, or the one task that was graded. */

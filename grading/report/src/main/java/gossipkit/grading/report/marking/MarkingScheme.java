@@ -3,9 +3,9 @@ package gossipkit.grading.report.marking;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.marking.LearnerTerms.Correction;
+import gossipkit.grading.report.marking.Mark.Rule;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -17,17 +17,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Computes each final mark: the sum of the parts, minus the late penalty, plus corrections.
+ * Computes each mark, in this order: the score, the limit without a pass, the parts, lateness, and corrections.
  *
  * @param work what the command grades
  * @param passMark in points of 100
  * @param parts the points that each part is worth; empty if the mark has no parts
- * @param cap the highest mark without a pass
+ * @param limit the most that the score of {@code work} counts as if it does not pass
  */
 public record MarkingScheme(
-        Work work, int passMark, Map<String, Integer> parts, LatePolicy late, Optional<Points> cap) {
+        Work work, int passMark, Map<String, Integer> parts, LatePolicy late, Optional<Points> limit) {
 
     private static final Points FULL = Points.of(100);
+    private static final String STARTER = "it is the untouched starter";
 
     public enum Work {
         CODE,
@@ -49,6 +50,32 @@ public record MarkingScheme(
                     .filter(work -> work.name().equalsIgnoreCase(part))
                     .findFirst();
         }
+    }
+
+    /** The limit for the mark of a lab; empty if the course switches it off. */
+    public static Optional<Points> limitOf(int passMark, CourseTerms course) {
+        return course.maxIfNotPassed()
+                .or(() -> passMark == 0 ? Optional.empty() : Optional.of(passMark - 1))
+                .map(Points::of)
+                .filter(most -> !most.equals(FULL));
+    }
+
+    /** The mark of a lab's own score, before other parts, lateness and corrections. */
+    public static Mark markOf(Lab lab, Score score) {
+        return onTime(lab, Map.of()).mark(work -> score, new LearnerTerms());
+    }
+
+    /** The final mark of code that is on time, if the mark's other parts have full points. */
+    public static Mark markWithFullParts(Lab lab, Score code) {
+        Map<String, Integer> parts = lab.terms().parts();
+        LearnerTerms terms = new LearnerTerms();
+        parts.forEach((part, points) -> terms.parts.put(part, new Correction(Points.of(points), "")));
+        return onTime(lab, parts).mark(work -> work == Work.CODE ? code : Score.of(FULL, ""), terms);
+    }
+
+    private static MarkingScheme onTime(Lab lab, Map<String, Integer> parts) {
+        return new MarkingScheme(
+                Work.CODE, lab.passMark(), parts, LatePolicy.DEFAULT, limitOf(lab.passMark(), lab.terms()));
     }
 
     /** Whether the learners' tests are graded beside their code. */
@@ -93,20 +120,6 @@ public record MarkingScheme(
         return mark(scores, terms, terms.corrections);
     }
 
-    /** The mark of code that is on time, if the mark's other parts have full points. */
-    public static Mark markOfCode(GradeReport report) {
-        CourseTerms course = report.lab().terms();
-        MarkingScheme scheme = new MarkingScheme(
-                Work.CODE,
-                report.lab().passMark(),
-                course.parts(),
-                LatePolicy.DEFAULT,
-                course.maxIfNotPassed().map(Points::of));
-        LearnerTerms terms = new LearnerTerms();
-        course.parts().forEach((part, points) -> terms.parts.put(part, new Correction(Points.of(points), "")));
-        return scheme.mark(work -> work == Work.CODE ? Score.of(report) : Score.of(FULL, ""), terms);
-    }
-
     /** What {@link #mark} would be if the instructor had neither added nor deducted points. */
     public Mark markWithoutCorrections(Function<Work, Score> scores, LearnerTerms terms) {
         return mark(scores, terms, List.of());
@@ -118,47 +131,86 @@ public record MarkingScheme(
         List<String> account = new ArrayList<>();
         if (terms.mark.isPresent()) {
             account.add("set by your instructor: " + terms.mark.get().reason());
-            return explainedMark(score, terms.mark.get().points(), Optional.empty(), Optional.empty(), account);
+            return explainedMark(score, terms.mark.get().points(), Optional.empty(), account, Rule.NONE, true);
         }
         Points earned = earned(scores, terms, account);
+        int linesOfScore = account.size();
         Points total = earned.minus(penalty(earned, terms, account));
         for (Correction correction : corrections) {
             total = total.plus(correction.points());
             account.add(correction.toString());
         }
-        // An obstacle is a reason why the code cannot pass. Added points remove it if the code could not be graded.
-        Optional<String> obstacle = score.obstacle()
-                .filter(any -> parts.isEmpty() || parts.containsKey("code"))
-                .filter(any -> score.graded()
-                        || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
-        Points clamped = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
-        Optional<Points> appliedCap = cap.filter(most -> !passes(clamped, obstacle) && most.compareTo(clamped) < 0);
-        // earned() and penalty() add to the account. If it has only the score, there is nothing to explain.
-        if (parts.isEmpty() && account.size() == 1 && appliedCap.isEmpty()) {
-            return new Mark(total, total, passes(total, obstacle), score.result(), List.of(), false);
+        boolean adjusted = !parts.isEmpty() || account.size() > linesOfScore;
+        Optional<String> obstacle = obstacleOf(score, corrections);
+        Rule rule = ruleFor(score);
+        if (!adjusted && total.equals(score.points())) {
+            String remark = score.result() + (rule == Rule.STARTER ? "; " + STARTER : "");
+            return new Mark(total, total, passes(total, obstacle), remark, List.of(), rule, false);
         }
+        Points clamped = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
         if (!clamped.equals(total)) {
             account.add("a mark stays between 0 and 100");
         }
-        return explainedMark(score, clamped, obstacle, appliedCap, account);
+        return explainedMark(score, clamped, obstacle, account, rule, adjusted);
+    }
+
+    private boolean isWorkPartOfMark() {
+        return parts.isEmpty() || parts.keySet().stream().map(Work::ofPart).anyMatch(Optional.of(work)::equals);
+    }
+
+    /** Why the code cannot pass, whatever the points are. Added points remove this if it could not be graded. */
+    private Optional<String> obstacleOf(Score score, List<Correction> corrections) {
+        return (score.isStarter() && passMark > 0 ? Optional.of(STARTER) : score.obstacle())
+                .filter(any -> isWorkPartOfMark())
+                .filter(any -> score.graded()
+                        || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
+    }
+
+    private Rule ruleFor(Score score) {
+        if (!isWorkPartOfMark()) {
+            return Rule.NONE;
+        } else if (score.isStarter()) {
+            return Rule.STARTER;
+        }
+        boolean exceedsLimit = limitFor(score).compareTo(score.points()) < 0;
+        return exceedsLimit && !score.passes(passMark) ? Rule.LIMIT : Rule.NONE;
+    }
+
+    private Points limitFor(Score score) {
+        return limit.orElse(FULL).percent(BigDecimal.valueOf(score.maxPoints()));
+    }
+
+    /** What the score of that work counts as, and why. The reason is empty if the score counts in full. */
+    private Correction counted(Work scored, Score score) {
+        return switch (scored == work ? ruleFor(score) : Rule.NONE) {
+            case NONE -> new Correction(score.points(), "");
+            case LIMIT -> new Correction(limitFor(score), "without a pass, it counts as " + limitFor(score));
+            case STARTER -> new Correction(Points.ZERO, "the untouched starter counts as 0");
+        };
     }
 
     private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> account) {
         if (parts.isEmpty()) {
-            account.add(scores.apply(work).summand());
-            return scores.apply(work).points();
+            Correction counted = counted(work, scores.apply(work));
+            account.add(scores.apply(work).summand() + inParentheses(counted.reason()));
+            return counted.points();
         }
         Points earned = Points.ZERO;
         for (String part : parts.keySet()) {
             BigDecimal worth = BigDecimal.valueOf(parts.get(part));
             Correction share = Work.ofPart(part)
-                    .map(scores)
-                    .map(score -> new Correction(score.points().percent(worth), "score " + score.points() + " of 100"))
+                    .map(scored -> shareOf(scored, scores.apply(scored), worth))
                     .orElseGet(() -> terms.parts.get(part));
             account.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
             earned = earned.plus(share.points());
         }
         return earned;
+    }
+
+    private Correction shareOf(Work scored, Score score, BigDecimal worth) {
+        Correction counted = counted(scored, score);
+        String reason = counted.reason().isEmpty() ? "" : ", but " + counted.reason();
+        return new Correction(counted.points().percent(worth), "score " + score.points() + " of 100" + reason);
     }
 
     private Points penalty(Points earned, LearnerTerms terms, List<String> account) {
@@ -181,19 +233,12 @@ public record MarkingScheme(
     }
 
     private Mark explainedMark(
-            Score score, Points total, Optional<String> obstacle, Optional<Points> appliedCap, List<String> account) {
+            Score score, Points total, Optional<String> obstacle, List<String> account, Rule rule, boolean adjusted) {
         boolean passed = passes(total, obstacle);
-        Points points = appliedCap.orElse(total);
-        account.add(0, Mark.headline(points, passed));
+        account.add(0, Mark.headline(total, passed));
         obstacle.ifPresent(why -> account.add("the code cannot pass, because " + why));
-        appliedCap.ifPresent(most -> account.add("without a pass, the mark is at most " + most));
         return new Mark(
-                score.points(),
-                points,
-                passed,
-                String.join("; ", account),
-                List.copyOf(account),
-                appliedCap.isPresent());
+                score.points(), total, passed, String.join("; ", account), List.copyOf(account), rule, adjusted);
     }
 
     private boolean passes(Points points, Optional<String> obstacle) {

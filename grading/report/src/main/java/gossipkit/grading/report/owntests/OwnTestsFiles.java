@@ -3,7 +3,7 @@ package gossipkit.grading.report.owntests;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
-import gossipkit.grading.report.text.Feedback;
+import gossipkit.grading.report.marking.Mark;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 
     /** The line with the mark that counts, if that is not just the score. */
     public Optional<String> headline() {
-        return finalMark.stream().findFirst().filter(line -> line.startsWith(Feedback.FINAL_MARK));
+        return finalMark.stream().findFirst().filter(line -> line.startsWith(Mark.HEADLINE));
     }
 
     public Page page() {

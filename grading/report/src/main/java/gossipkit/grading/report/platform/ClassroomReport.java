@@ -12,15 +12,17 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.ReportMark;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes {@code classroom.json} for the autograding reporter of GitHub Classroom, with a test for each task. The
- * reporter adds up all tests, so the bonus has none. It divides by the number of tests, so an ungraded subject gets one
- * test, which gives the reason.
+ * reporter adds up all tests, so the bonus has none, and one more test has the difference between the score and the mark.
+ * It divides by the number of tests, so an ungraded subject gets one test, which gives the reason.
  */
 final class ClassroomReport {
 
@@ -33,21 +35,24 @@ final class ClassroomReport {
 
     private ClassroomReport() {}
 
-    static String of(GradeReport report, String subject, int hintSteps) {
+    /** @param account how the mark was computed, or why there is none, a line each */
+    static String of(GradeReport report, String subject, int hintSteps, Optional<Points> mark, List<String> account) {
+        String why = account.isEmpty() ? ReportMark.line(report).orElse("") : String.join("\n", account);
         ItemText texts = new ItemText(subject, hintSteps);
         String command = KitCommand.IN_FILES.line("grade", subject)
                 + (report.header().seed().isPresent()
                         ? " --seed " + report.header().seed().getAsLong()
                         : "");
-        String json = write(report, texts, command, MESSAGE_CHARS);
+        String json = write(report, texts, command, mark, why, MESSAGE_CHARS);
         // JSON is ASCII here, and needs up to six bytes for a character.
         for (int chars = MESSAGE_CHARS / 2; json.length() > BYTES_MAX && chars > 1; chars /= 2) {
-            json = write(report, texts, command, chars);
+            json = write(report, texts, command, mark, why, chars);
         }
         return json;
     }
 
-    private static String write(GradeReport report, ItemText texts, String command, int messageChars) {
+    private static String write(
+            GradeReport report, ItemText texts, String command, Optional<Points> mark, String why, int messageChars) {
         boolean graded = report.verdict() == Verdict.GRADED;
         ObjectNode root = JsonNodeFactory.instance
                 .objectNode()
@@ -56,20 +61,31 @@ final class ClassroomReport {
                 .put("max_score", report.maxScore());
         report.lab().terms().forEachField(root::put);
         ArrayNode tests = root.putArray("tests");
-        if (!graded) {
-            String why = Harmless.block(NotGraded.withApology(report), messageChars);
-            ObjectNode test = test(NotGraded.title(report.verdict()), "error", why, command);
-            tests.add(report.verdict().hasScore() ? test.put("score", 0.0) : test);
-            return JsonText.of(root);
+        List<Points> points = new ArrayList<>();
+        if (graded) {
+            for (ItemReport item : report.items()) {
+                String id = item.item().id();
+                String name = id + ": " + item.points() + " of " + item.item().points();
+                String message = item.isFull() ? "" : texts.inFull(item, messageChars);
+                tests.add(test(name, status(item.isFull()), message, command + " --task " + id));
+                points.add(item.points());
+            }
+        } else {
+            String reason = Harmless.block(NotGraded.withApology(report), messageChars);
+            tests.add(test(NotGraded.title(report.verdict()), "error", reason, command));
+            points.add(Points.ZERO);
         }
-        List<BigDecimal> scores =
-                addends(report.items().stream().map(ItemReport::points).toList());
-        for (ItemReport item : report.items()) {
-            String id = item.item().id();
-            String name = id + ": " + item.points() + " of " + item.item().points();
-            String message = item.isFull() ? "" : texts.inFull(item, messageChars);
-            tests.add(test(name, status(item.isFull()), message, command + " --task " + id)
-                    .<ObjectNode>set("score", DecimalNode.valueOf(scores.get(tests.size()))));
+        if (mark.isPresent() ? !mark.get().equals(report.score()) : !why.isEmpty()) {
+            Points change = mark.orElse(Points.ZERO).minus(report.score());
+            String name = mark.map(given -> "your mark: " + given).orElse("no mark");
+            tests.add(test(name, status(change.tenths() > 0), Harmless.block(why, messageChars), command));
+            points.add(change);
+        }
+        if (mark.isPresent()) {
+            List<BigDecimal> scores = addends(points);
+            for (int index = 0; index < scores.size(); index++) {
+                ((ObjectNode) tests.get(index)).set("score", DecimalNode.valueOf(scores.get(index)));
+            }
         }
         return JsonText.of(root);
     }
@@ -91,7 +107,7 @@ final class ClassroomReport {
     }
 
     /**
-     * The tasks' scores. The reporter adds them as doubles, and would show 83.19999999999999. So the last score
+     * The tests' scores. The reporter adds them as doubles, and would show 83.19999999999999. So the last score
      * that is not 0 is changed by a rounding error, if that makes the sum exact.
      */
     static List<BigDecimal> addends(List<Points> points) {

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.TextReport;
@@ -35,23 +36,28 @@ public final class GradescopeReport {
 
     private GradescopeReport() {}
 
-    static String of(GradeReport report, String subject, int hintSteps) {
-        return JsonText.of(tree(report, subject, hintSteps));
+    /**
+     * The report with a mark as its score. Gradescope then ignores the sum of the boxes.
+     *
+     * @param account how the mark was computed, or why there is none, a line each
+     */
+    static String of(GradeReport report, String subject, int hintSteps, Optional<Points> mark, List<String> account) {
+        return JsonText.of(tree(report, subject, hintSteps, mark.map(Points::value), account));
     }
 
     /**
-     * The report with a mark in place of the code's score. Gradescope then ignores the sum of the boxes.
+     * The report of a package, with a mark that is scaled to the assignment's points.
      *
      * @param account how the mark was computed, a line each
      * @param onTests the report on the learner's own tests
      */
     public static String marked(
             GradeReport report, int hintSteps, double mark, List<String> account, Optional<String> onTests) {
-        ObjectNode root = tree(report, Subject.Starter.argumentFor(report.lab()), hintSteps);
-        String output = (account.isEmpty() ? "" : String.join("\n", account) + "\n\n")
-                + root.get("output").asText()
+        ObjectNode root =
+                tree(report, Subject.Starter.argumentFor(report.lab()), hintSteps, Optional.of(mark), account);
+        String output = root.get("output").asText()
                 + onTests.map(text -> "\nYour tests\n\n" + text).orElse("");
-        return JsonText.of(root.put(SCORE, mark).put("output", output));
+        return JsonText.of(root.put("output", output));
     }
 
     /** The mark and the report in a lab where learners write only tests. It has no tasks, and so no boxes. */
@@ -68,15 +74,23 @@ public final class GradescopeReport {
         return root;
     }
 
-    private static ObjectNode tree(GradeReport report, String subject, int hintSteps) {
-        ObjectNode root = withScore(JsonNodeFactory.instance.objectNode(), report);
-        ArrayNode tests = withOutput(root, summary(report, subject, hintSteps)).withArrayProperty("tests");
+    private static ObjectNode tree(
+            GradeReport report, String subject, int hintSteps, Optional<Double> mark, List<String> account) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        mark.ifPresent(points -> root.put(SCORE, points));
+        String output =
+                (account.isEmpty() ? "" : String.join("\n", account) + "\n\n") + summary(report, subject, hintSteps);
+        ArrayNode tests = withOutput(root, output).withArrayProperty("tests");
         if (report.verdict() == Verdict.GRADED) {
             ItemText texts = new ItemText(subject, hintSteps);
             report.items().forEach(item -> addBox(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
             report.bonusItems().forEach(item -> addBoxOfBonus(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
         } else {
             addBoxOfReason(tests, report);
+        }
+        if (mark.isEmpty()) {
+            // Gradescope would add up the boxes. Without any score, it says that the autograder failed.
+            tests.forEach(box -> ((ObjectNode) box).remove(SCORE));
         }
         return root;
     }
@@ -95,13 +109,8 @@ public final class GradescopeReport {
 
     private static void addBoxOfReason(ArrayNode tests, GradeReport report) {
         Verdict why = report.verdict();
-        ObjectNode box = withScore(tests.addObject(), report).put("max_score", report.maxScore());
+        ObjectNode box = tests.addObject().put(SCORE, report.score().value()).put("max_score", report.maxScore());
         fill(box, false, NotGraded.title(why), "1", NotGraded.withApology(report) + "\n", why.name());
-    }
-
-    /** Without any score Gradescope itself says that the autograder failed. */
-    private static ObjectNode withScore(ObjectNode node, GradeReport report) {
-        return report.verdict().hasScore() ? node.put(SCORE, report.score().value()) : node;
     }
 
     private static void fill(ObjectNode box, boolean passed, String name, String number, String output, String tag) {

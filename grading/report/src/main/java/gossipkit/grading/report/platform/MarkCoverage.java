@@ -38,7 +38,7 @@ public record MarkCoverage(CourseTerms terms, boolean tests, boolean lateness) {
                     + String.join(", ", missingParts()));
         }
         if (terms.late().isPresent() && !lateness) {
-            lines.add("late days are not counted here, but count in the final mark");
+            lines.add("this score is before lateness: late days count only in the final mark");
         }
         return lines;
     }

@@ -8,6 +8,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
 import java.nio.charset.StandardCharsets;
@@ -55,6 +56,7 @@ final class MarkdownReport {
     private void writeHead() {
         boolean graded = report.verdict() == Verdict.GRADED;
         line("# " + Result.of(report));
+        ReportMark.line(report).ifPresent(mark -> line("\n**" + mark + "**"));
         NotGraded.apology(report.verdict()).ifPresent(apology -> line("\n" + apology));
         if (graded) {
             writeTable(report.items());

@@ -1,15 +1,18 @@
 package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.TextReport;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** All files that are written for one grade. A new form of report is one more line here. */
 public final class ReportFiles {
@@ -17,7 +20,7 @@ public final class ReportFiles {
     private ReportFiles() {}
 
     /**
-     * The content of each file by its name. All say the same numbers.
+     * The content of each file by its name. The result in those for platforms is the {@link ReportMark}.
      *
      * @param report what to tell
      * @param subject the subject as the user would type it again
@@ -29,6 +32,13 @@ public final class ReportFiles {
 
     /** The same, with an instructor's paragraphs at the top of the three files that people read. */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
+        return of(report, subject, hintSteps, feedback, ReportMark.points(report));
+    }
+
+    /** The files with that mark as the result for platforms, which get none if it is empty. The feedback says why. */
+    public static Map<String, String> of(
+            GradeReport report, String subject, int hintSteps, Feedback feedback, Optional<Points> mark) {
+        List<String> account = mark.equals(ReportMark.points(report)) ? List.of() : feedback.paragraphs();
         List<String> added = feedback.paragraphs();
         String text = added.isEmpty()
                 ? ""
@@ -40,9 +50,8 @@ public final class ReportFiles {
         files.put("report.html", new ReportPage(report, subject, hintSteps, feedback).html());
         files.put("report.md", markdown + MarkdownReport.of(report, subject, hintSteps));
         files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
-        files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps));
-
-        files.put("classroom.json", ClassroomReport.of(report, subject, hintSteps));
+        files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps, mark, account));
+        files.put("classroom.json", ClassroomReport.of(report, subject, hintSteps, mark, account));
         return Collections.unmodifiableMap(files);
     }
 

@@ -32,12 +32,13 @@ public record UploadMark(Points points, Feedback account) {
         if (!coversAllParts && parts.isEmpty()) {
             return new UploadMark(Points.ZERO, new Feedback(coverage.omissions()));
         }
-        // While a part is missing, the pass is undecided, so the cap for not passing does not apply.
-        Optional<Points> cap =
-                course.maxIfNotPassed().filter(any -> coversAllParts).map(Points::of);
         Work work = scores.containsKey(Work.CODE) ? Work.CODE : Work.TESTS;
-        MarkingScheme scheme =
-                new MarkingScheme(work, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);
+        MarkingScheme scheme = new MarkingScheme(
+                work,
+                passMark,
+                parts,
+                course.late().orElse(LatePolicy.DEFAULT),
+                MarkingScheme.limitOf(passMark, course));
         LearnerTerms terms = new LearnerTerms();
         terms.lateDays = Optional.of(BigDecimal.valueOf(lateDays));
         Optional<String> refusal = scheme.whyNoMark(terms);
@@ -49,6 +50,7 @@ public record UploadMark(Points points, Feedback account) {
         boolean isFinal = coverage.omissions().isEmpty() && !mark.account().isEmpty();
         List<String> accountLines =
                 mark.account().stream().skip(isFinal ? 0 : 1).toList();
-        return new UploadMark(mark.points(), new Feedback(coverage.omissions(), isFinal).and(accountLines));
+        Optional<Points> finalMark = Optional.of(mark.points()).filter(any -> isFinal);
+        return new UploadMark(mark.points(), new Feedback(coverage.omissions(), finalMark).and(accountLines));
     }
 }

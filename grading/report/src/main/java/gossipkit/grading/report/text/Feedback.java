@@ -1,30 +1,32 @@
 package gossipkit.grading.report.text;
 
+import gossipkit.grading.core.result.Points;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The instructor's paragraphs at the top of a report. The first may state the final mark. */
-public record Feedback(List<String> paragraphs, boolean opensWithMark) {
-
-    /** How the paragraph with the final mark begins. */
-    public static final String FINAL_MARK = "final mark: ";
+/**
+ * The instructor's paragraphs at the top of a report.
+ *
+ * @param finalMark present if the first paragraph states the final mark
+ */
+public record Feedback(List<String> paragraphs, Optional<Points> finalMark) {
 
     public Feedback(List<String> paragraphs) {
-        this(paragraphs, false);
+        this(paragraphs, Optional.empty());
     }
 
     /** The paragraph that states the final mark, if there is one. */
     public Optional<String> mark() {
-        return paragraphs.stream().findFirst().filter(first -> opensWithMark);
+        return paragraphs.stream().findFirst().filter(first -> finalMark.isPresent());
     }
 
     public List<String> afterMark() {
-        return paragraphs.stream().skip(opensWithMark ? 1 : 0).toList();
+        return paragraphs.stream().skip(finalMark.isPresent() ? 1 : 0).toList();
     }
 
     public Feedback and(List<String> more) {
-        return new Feedback(Stream.concat(paragraphs.stream(), more.stream()).toList(), opensWithMark);
+        return new Feedback(Stream.concat(paragraphs.stream(), more.stream()).toList(), finalMark);
     }
 
     /** Adds a note that the score below counts only the checks, and so may differ from the mark. */

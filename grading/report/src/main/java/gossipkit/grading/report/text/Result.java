@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /** What a report says first: passed or not, with how many points, and why not. */
 public final class Result {
 
+    private static final String STARTER = "the untouched starter";
+
     private Result() {}
 
     /** In a line: {@code not passed: 90.0 of 100. Task 5 prevents a pass: no indirect probe (classic mistake A)}. */
@@ -157,6 +159,9 @@ public final class Result {
         if (namesMistakes(report)) {
             report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
         }
+        if (failsAsStarter(report)) {
+            reasons.add(STARTER);
+        }
         if (!report.unmetGuarantees().isEmpty()) {
             reasons.add("guarantees: " + GuaranteesText.countUnmet(report));
         }
@@ -192,7 +197,8 @@ public final class Result {
                         .map(check -> (check.breaksGuarantee()
                                         ? "it breaks "
                                         : isCrash(check) ? "it crashes in the run for " : "a run did not finish for ")
-                                + guarantees(report, check)));
+                                + guarantees(report, check)))
+                .or(() -> Optional.of("it is " + STARTER).filter(any -> failsAsStarter(report)));
     }
 
     /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
@@ -203,7 +209,14 @@ public final class Result {
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
-                                + guarantees(report, check)));
+                                + guarantees(report, check)))
+                .or(() -> Optional.of(STARTER).filter(any -> failsAsStarter(report)));
+    }
+
+    private static boolean failsAsStarter(GradeReport report) {
+        return report.isUntouchedStarter()
+                && report.hasEnoughPoints()
+                && report.lab().passMark() > 0;
     }
 
     /** For code that earns nothing, a guarantee is no useful reason. */

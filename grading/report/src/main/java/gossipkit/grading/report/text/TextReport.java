@@ -96,6 +96,7 @@ public final class TextReport {
     private void start(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
             line(Result.isSuccess(report) ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
+            ReportMark.line(report).ifPresent(this::line);
         }
         line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.header().seedText());
@@ -210,9 +211,11 @@ public final class TextReport {
                 .filter(any -> !allFailures)
                 .ifPresent(count -> line("  " + count + "; --all-failures shows them"));
         Optional<String> broken = Result.brokenGuarantee(report);
+        int furtherLines =
+                (broken.isPresent() ? 1 : 0) + (ReportMark.line(report).isPresent() ? 1 : 0);
         closing.ifPresent(last -> inFull.stream()
                 .findFirst()
-                .map(check -> last.text(check, broken.isPresent() ? 1 : 0))
+                .map(check -> last.text(check, furtherLines))
                 .ifPresent(text::append));
         failures.furtherHints(inFull).ifPresent(this::line);
         closing.ifPresent(last -> text.append(OpenTodos.next(report, paint)));
@@ -223,14 +226,19 @@ public final class TextReport {
         }
     }
 
-    /** The score beside the pass mark, in a line. */
+    /** A line with the score beside the pass mark, and one with the mark if that is lower. */
     public static String score(GradeReport report, Paint paint) {
         if (!report.verdict().hasScore()) {
             return "  no score";
         }
         String result = Result.withAllReasons(report);
         return "  score " + paint.strong(report.score() + " of " + report.maxScore()) + ", " + Result.scope(report)
-                + ": " + (Result.isSuccess(report) ? paint.good(result) : paint.bad(result));
+                + ": " + (Result.isSuccess(report) ? paint.good(result) : paint.bad(result)) + markBelow(report);
+    }
+
+    /** What follows a line with the score: the line with the mark, if that is lower. */
+    public static String markBelow(GradeReport report) {
+        return ReportMark.line(report).map("\n  "::concat).orElse("");
     }
 
     private void line(String line) {

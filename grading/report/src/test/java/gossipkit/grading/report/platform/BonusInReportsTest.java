@@ -64,7 +64,7 @@ class BonusInReportsTest {
 
     @Test
     void gradescopeShowsItsItemsWithoutAScore() throws IOException {
-        JsonNode root = json(GradescopeReport.of(BONUS, "exercise", 1));
+        JsonNode root = json(ReportFiles.of(BONUS, "exercise", 1).get("gradescope.json"));
         JsonNode box = root.get("tests").get(4);
 
         assertThat(root.get("score").asText()).isEqualTo("13.2");

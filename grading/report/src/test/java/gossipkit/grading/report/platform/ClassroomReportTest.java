@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
@@ -30,8 +32,7 @@ class ClassroomReportTest {
 
     @Test
     void aFaultOfTheGraderIsAnErrorWithoutAScore() throws IOException {
-        JsonNode json = new JsonMapper()
-                .readTree(ClassroomReport.of(Reports.ungraded(Verdict.GRADER_ERROR, "no disk"), "exercise", 1));
+        JsonNode json = new JsonMapper().readTree(fileOf(Reports.ungraded(Verdict.GRADER_ERROR, "no disk")));
 
         assertThat(json.get("status").asText()).isEqualTo("error");
         assertThat(json.at("/tests/0/message").asText()).contains("not your fault", "no disk");
@@ -42,7 +43,11 @@ class ClassroomReportTest {
     void aLongReasonStillFitsIntoAnEnvironmentVariable() {
         String reason = "\u20ac".repeat(200_000);
 
-        assertThat(ClassroomReport.of(Reports.ungraded(Verdict.NOT_COMPILED, reason), "exercise", 1))
+        assertThat(fileOf(Reports.ungraded(Verdict.NOT_COMPILED, reason)))
                 .hasSizeLessThanOrEqualTo(ClassroomReport.BYTES_MAX);
+    }
+
+    private static String fileOf(GradeReport report) {
+        return ClassroomReport.of(report, "exercise", 1, ReportMark.points(report), List.of());
     }
 }

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -128,7 +130,9 @@ class GradescopeReportTest {
 
     /** Also checks it against the format. */
     private static JsonNode written(GradeReport report) throws IOException {
-        JsonNode root = JsonMapper.builder().build().readTree(GradescopeReport.of(report, "my project", 1));
+        JsonNode root = JsonMapper.builder()
+                .build()
+                .readTree(GradescopeReport.of(report, "my project", 1, ReportMark.points(report), List.of()));
         assertThat(KEYS).containsAll(keys(root));
         assertThat(root.get("output_format").asText()).isEqualTo("text");
         assertThat(root.get("visibility").asText()).isEqualTo("visible");

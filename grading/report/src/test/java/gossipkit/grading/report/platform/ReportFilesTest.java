@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.Feedback;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +29,7 @@ class ReportFilesTest {
     void thePageStressesTheFinalMarkWhateverItsWords() {
         List<String> paragraphs = List.of("80 in all", "final mark: ask me");
 
-        assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs, true))
+        assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs, Optional.of(Points.of(80))))
                         .get("report.html"))
                 .contains("\"quoted final\">80 in all<", "\"quoted\">final mark: ask me<");
         assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs))

@@ -15,6 +15,7 @@ import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +138,21 @@ public final class Reports {
                 Verdict.GRADED,
                 "",
                 item(Swim.item("bootstrap"), 50, check(Swim.item("bootstrap"), "joins", Outcome.PASSED)));
+    }
+
+    /** One with all tasks of the lab, which has lost so many tenths of a point in the first ones. */
+    public static GradeReport losing(int tenths) {
+        List<ItemReport> tasks = new ArrayList<>();
+        int toLose = tenths;
+        for (Item task : Swim.LAB.exercise().items()) {
+            int lost = Math.min(toLose, 10 * task.points());
+            toLose -= lost;
+            CheckReport check = lost == 0
+                    ? check(task, "good", Outcome.PASSED)
+                    : check(task, "wrong", Outcome.FAILED, broken("S1"));
+            tasks.add(item(task, 10 * task.points() - lost, check));
+        }
+        return report(Verdict.GRADED, "", tasks.toArray(ItemReport[]::new));
     }
 
     /** One without a grade, for that reason. */

@@ -19,23 +19,30 @@ import org.junit.jupiter.api.Test;
 class UploadMarkTest {
 
     @Test
-    void aWholeMarkThatDoesNotPassIsCapped() {
-        assertThat(mark(Map.of("code", 50, "tests", 50), true, 0).points()).isEqualTo(Points.of(30));
+    void codeWithoutAPassIsLimitedBesideManualPartsAndBeforeLateDays() {
+        MarkCoverage coverage = coverage(Map.of("code", 80, "essay", 20), true);
+        Map<Work, Score> broken = Map.of(Work.CODE, Score.of(Points.of(90), "").withCause("it breaks a guarantee"));
+
+        assertThat(UploadMark.of(70, coverage, broken, 1).points()).isEqualTo(Points.of(14));
+    }
+
+    @Test
+    void weakTestsDoNotLimitCodeThatPasses() {
+        assertThat(mark(Map.of("code", 50, "tests", 50), true, 0).points()).isEqualTo(Points.of(55));
     }
 
     @Test
     void onlyAnAccountWithASumOpensWithTheMark() {
-        assertThat(mark(Map.of(), true, 1).account().aboveChecks().opensWithMark())
-                .isTrue();
+        assertThat(mark(Map.of(), true, 1).account().aboveChecks().finalMark()).contains(Points.of(80));
         assertThat(mark(Map.of(), true, 0).account().aboveChecks()).isEqualTo(new Feedback(List.of()));
     }
 
     @Test
-    void aPartialMarkSaysSoAndIsNeitherCappedNorCalledFinal() {
+    void aPartialMarkSaysSoAndIsNotCalledFinal() {
         UploadMark mark = mark(Map.of("code", 50, "tests", 50), false, 0);
 
         assertThat(mark.points()).isEqualTo(Points.of(45));
-        assertThat(mark.account().opensWithMark()).isFalse();
+        assertThat(mark.account().finalMark()).isEmpty();
         assertThat(mark.account().paragraphs().get(0)).startsWith("code only: 50 of the 100 points");
         assertThat(mark.account().paragraphs()).noneMatch(line -> line.startsWith("final mark"));
     }
@@ -63,6 +70,12 @@ class UploadMarkTest {
     }
 
     private static UploadMark mark(Map<String, Integer> parts, boolean trusted, long lateDays) {
+        Map<Work, Score> scores =
+                Map.of(Work.CODE, Score.of(Points.of(90), ""), Work.TESTS, Score.of(Points.of(20), ""));
+        return UploadMark.of(70, coverage(parts, trusted), scores, lateDays);
+    }
+
+    private static MarkCoverage coverage(Map<String, Integer> parts, boolean trusted) {
         LatePolicy late = new LatePolicy(Duration.ZERO, BigDecimal.TEN, false, Optional.of(2));
         CourseTerms terms = new CourseTerms(
                 Optional.empty(),
@@ -73,8 +86,6 @@ class UploadMarkTest {
                 parts,
                 Optional.of(30),
                 Optional.empty());
-        Map<Work, Score> scores =
-                Map.of(Work.CODE, Score.of(Points.of(90), ""), Work.TESTS, Score.of(Points.of(20), ""));
-        return UploadMark.of(70, new MarkCoverage(terms, trusted, trusted), scores, lateDays);
+        return new MarkCoverage(terms, trusted, trusted);
     }
 }

@@ -22,6 +22,6 @@ java: 17
 #   rules        false gives a task all its points if its essential checks pass, and otherwise none
 #   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]
-#   maxIfNotPassed    the highest final mark without a pass. By default, code that does not pass keeps its points
+#   maxIfNotPassed    the most that a score without a pass counts as. By default, one point below the pass mark
 #   autograderPoints  what the autograder is worth on Gradescope, without your manual questions
 labs:

@@ -130,7 +130,7 @@ def main():
     status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
     part = "tests, which earn" if report.get("testsOnly") else "code, which earns"
     share = "" if mark == report["score"] else f" for the {part} {mark:.1f} points of the mark"
-    set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}{share}")
+    set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}{share}, before lateness")
     return 0
 
 

@@ -64,7 +64,7 @@ if ! grade=$(scaled); then
   echo "The score cannot be scaled to the grades of this activity, which go from $lowest to $highest." >"$out/log"
   fail
 fi
-comment '' "$out/grade/report.txt"
+comment 'This grade is before lateness.\n' "$out/grade/report.txt"
 echo "Grade :=>> $grade"
 END
 chmod +x vpl_execution || exit 4

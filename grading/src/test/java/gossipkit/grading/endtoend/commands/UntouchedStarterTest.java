@@ -1,0 +1,101 @@
+package gossipkit.grading.endtoend.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.Json;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The starter of this lab has the task {@code odd} solved, and passes one of the two tests of {@code leap}. */
+@Tag("exhaustive")
+@EnabledOnOs(OS.LINUX)
+class UntouchedStarterTest {
+
+    private static final String YEARS = """
+            package time;
+            public class Years {
+                static boolean isOdd(int year) { return year %% 2 != 0; }
+                static boolean isLeap(int year) { return %s; }
+            }
+            """;
+    private static final String STARTER = YEARS.formatted("false");
+    private static final String SOLUTION = YEARS.formatted("year % 4 == 0");
+    private static final String TEST = "@org.junit.jupiter.api.Test void %s() { assert %s; }";
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void importLab() throws Exception {
+        write("course/course.yaml", "");
+        write("in/Years.java", SOLUTION);
+        write("in/OddTest.java", "package time; class OddTest { " + TEST.formatted("odd", "Years.isOdd(3)") + " }");
+        write(
+                "in/LeapTest.java",
+                "package time; class LeapTest { " + TEST.formatted("leap", "Years.isLeap(2024)")
+                        + TEST.formatted("common", "!Years.isLeap(2023)") + " }");
+        write("begun/Years.java", STARTER);
+        kit(0, "lab import years in --starter begun");
+        write("course/course.yaml", "labs: {years: {passMark: 60, points: {odd: 50, leap: 50}}}");
+        write(
+                "class/idle/Years.java",
+                STARTER.replace("package time;", "// Ada's").replace("\n", "\r\n"));
+        write("class/tried/Years.java", YEARS.formatted("year < 0"));
+    }
+
+    @Test
+    void aBatchGivesItZeroUnlessTheCourseGradesOnlyWhatItSolves() throws Exception {
+        String screen = kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
+
+        assertThat(screen)
+                .contains("1 learner has handed in the untouched starter", "no notices")
+                .doesNotContain("adjusted for");
+        assertThat(folder.resolve("grades/final.csv"))
+                .content()
+                .contains("idle,idle,75.0,0.0,false", "tried,tried,75.0,75.0,true");
+        assertThat(scoreIn("grades/reports/idle/gradescope.json")).isZero();
+        assertThat(scoreIn("grades/reports/idle/report.json")).isEqualTo(75);
+
+        write("course/course.yaml", "labs: {years: {points: {odd: 100, leap: 0}}}");
+        kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
+
+        assertThat(folder.resolve("grades/final.csv")).content().contains("idle,idle,100.0,100.0,true");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aHandoutAndAPackageKnowItToo() throws Exception {
+        WorkingFolder top = new WorkingFolder(folder);
+        kit(0, "handout handout --lab years");
+        kit(0, "package gradescope --lab years --out .");
+        top.run(0, List.of("unzip", "-q", "autograder.zip", "-d", "source"));
+        write("submission/Years.java", STARTER);
+
+        assertThat(top.run(1, List.of("handout/grading/kit", "grade", "years")))
+                .contains("score 75.0 of 100", "mark of the code: 0.0 of 100, for the untouched starter");
+        assertThat(top.run(0, List.of("handout/grading/kit", "labs"))).contains("75.0 of 100, mark 0.0");
+        top.run(0, List.of("env", "AUTOGRADER_ROOT=" + folder, "source/run_autograder"));
+        assertThat(scoreIn("results/results.json")).isZero();
+    }
+
+    private double scoreIn(String file) throws IOException {
+        return Json.MAPPER.readTree(folder.resolve(file).toFile()).get("score").asDouble();
+    }
+
+    private String kit(int exitCode, String line) throws Exception {
+        return new WorkingFolder(folder).kit(exitCode, line + " --course course");
+    }
+
+    private void write(String path, String text) {
+        OutputFolder.writeFile(folder.resolve(path), text);
+    }
+}
