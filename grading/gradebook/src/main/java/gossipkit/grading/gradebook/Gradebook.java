@@ -210,10 +210,14 @@ public final class Gradebook {
         Learner learner = result.learner();
         Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
         Function<Work, Optional<Score>> own = work -> enteredScoreOf(learner, work);
+        Map<MarkFactor, String> factors = MarkFactor.of(scheme, own, adjustments.of(learner), result);
+        versions.countedFor(learner)
+                .filter(version -> version.time().isPresent())
+                .ifPresent(version -> factors.put(MarkFactor.COMMIT, version.label()));
         return RecordedMark.of(
                 roster,
                 result,
-                MarkFactor.of(scheme, own, adjustments.of(learner), result),
+                factors,
                 only.map(inputs::of).orElse(Map.of()));
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** The values that a final mark is computed from. {@link MarkChanges} compares them as text to explain a change. */
 public enum MarkFactor {
+    COMMIT("the best accepted commit counts"),
     SCORE("score"),
     TESTS("score of the tests"),
     CAN_PASS("the code can pass"),
@@ -93,6 +94,11 @@ public enum MarkFactor {
                 noMarkSetByHand
                         && bothMarked
                         && !(CAP.isIn(old) && CAP.valueIn(old).equals(valueIn(now)));
+            case COMMIT ->
+                noMarkSetByHand
+                        && isIn(now)
+                        && now.hasMark()
+                        && (SCORE.explains(old, now) || LATE_DAYS.explains(old, now));
             case STARTER -> noMarkSetByHand && isIn(now);
             case CAP -> noMarkSetByHand && bothMarked && !stepsAfterLimit(now).isEmpty();
             default -> noMarkSetByHand;
@@ -102,7 +108,9 @@ public enum MarkFactor {
 
     /** The change of a factor that {@link #explains} a mark, in words. */
     String change(RecordedMark old, RecordedMark now) {
-        if (this == LIMIT && !isIn(old)) {
+        if (this == COMMIT) {
+            return words + ": " + valueIn(now);
+        } else if (this == LIMIT && !isIn(old)) {
             return "no pass limits the code to " + plain(new BigDecimal(valueIn(now)))
                     + (LATE_DAYS.isIn(now) ? ", before late days are deducted" : "");
         } else if (this == CAP && LIMIT.isIn(now)) {
@@ -124,7 +132,7 @@ public enum MarkFactor {
 
     /** Whether it can explain a change from a mark of which only the score was recorded. */
     boolean needsOnlyOldScore() {
-        return this == SCORE || this == LIMIT || this == STARTER;
+        return this == COMMIT || this == SCORE || this == LIMIT || this == STARTER;
     }
 
     boolean comesFromGrading() {

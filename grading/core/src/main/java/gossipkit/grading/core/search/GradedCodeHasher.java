@@ -23,11 +23,13 @@ public final class GradedCodeHasher {
     /** The hash of a version in which nothing can be graded. */
     public static final String NONE = "";
 
+    private final StarterCode starter;
     private final List<Submission.Reader<SubjectSources>> searches = new ArrayList<>();
     private final Map<ByteBuffer, SourceOutline> outlines = new HashMap<>();
 
     /** The hash covers the lab's classes, the learner's own tests, or both. */
-    public GradedCodeHasher(Lab lab, boolean classes, boolean tests) {
+    public GradedCodeHasher(Lab lab, StarterCode starter, boolean classes, boolean tests) {
+        this.starter = starter;
         if (classes) {
             searches.add(inventory -> new SourceSearch(inventory).find(List.of(WantedClass.of(lab, lab.exercise()))));
         }
@@ -65,7 +67,7 @@ public final class GradedCodeHasher {
     public boolean isBegun(String name, SourceTree version) throws IOException {
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                if (!isStarter(search.read(inventoryOf(name, version)))) {
+                if (!starter.matches(search.read(inventoryOf(name, version)))) {
                     return true;
                 }
             } catch (Ungradable why) {
@@ -74,10 +76,6 @@ public final class GradedCodeHasher {
                 }
             }
         }
-        return false;
-    }
-
-    private static boolean isStarter(SubjectSources sources) {
         return false;
     }
 

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.search.GradedCodeHasher;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.handin.HandInReceipt;
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
  *
  * @param atDeadline whether late commits are left out, whatever the course allows
  */
-public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacker unpacked) {
+public record HandInReader(BatchOrder order, StarterCode starter, boolean atDeadline, DownloadUnpacker unpacked) {
 
     /**
      * Tells the gradebook when each submission was handed in, and returns the newest version of each.
@@ -43,7 +44,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, DownloadUnpacke
         CourseTerms course = order.lab().terms();
         boolean gradesCode = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
         boolean gradesTests = !gradesCode || gradebook.scheme().hasTestsPart();
-        Supplier<GradedCodeHasher> hashers = () -> new GradedCodeHasher(order.lab(), gradesCode, gradesTests);
+        Supplier<GradedCodeHasher> hashers = () -> new GradedCodeHasher(order.lab(), starter, gradesCode, gradesTests);
         Map<String, Submission> clones = clonesIn(found, hashers);
         if (!clones.isEmpty() && (atDeadline || course.late().isEmpty())) {
             gradebook.adjustments().keepDeadlineForListedZeros();

@@ -7,7 +7,9 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -86,8 +88,9 @@ final class CourseOptions {
     }
 
     GradebookOptions.Opened open(
-            BatchOrder order, MarkingScheme.Work work, KeptOptions kept, Path folder, DownloadUnpacker unpacked) {
-        HandInReader reader = new HandInReader(order, kept.flag("at-deadline", atDeadline), unpacked);
+            KitFolder kit, BatchOrder order, MarkingScheme.Work work, KeptOptions kept, Path folder, DownloadUnpacker unpacked) {
+        StarterCode starter = StarterCode.of(kit, order.lab());
+        HandInReader reader = new HandInReader(order, starter, kept.flag("at-deadline", atDeadline), unpacked);
         return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));
     }
 

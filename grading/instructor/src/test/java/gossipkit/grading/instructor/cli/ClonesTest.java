@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -112,6 +113,18 @@ class ClonesTest {
         assertThat(mark(STRICT, adjust("name,days,until\nann,,2027-03-02\nbob,1,\n")))
                 .contains("no notices");
         assertThat(marks()).containsExactly("90.0", "80.0", "10.0");
+    }
+
+    @Test
+    void theStarterInACopyOfATemplateIsNoWorkInTime() throws Exception {
+        Path starter = KitFolder.find().exercise(CourseLabs.of("versions", STRICT)).resolve("VersionedRegister.java");
+        write("ann/src/VersionedRegister.java", Files.readString(starter));
+        commitAll("ann", EARLY);
+        commit("ann", 90, LATE);
+
+        assertThat(mark(STRICT)).contains("no mark for ann: no work came in time");
+        assertThat(mark(COURSE)).contains("commits compared: 0.");
+        assertThat(marks()).containsExactly("80.0");
     }
 
     @Test

@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.table.Table;
@@ -270,6 +271,7 @@ class DownloadsTest {
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = CommandLine.populateCommand(new CourseOptions(), options)
                     .open(
+                            KitFolder.find(),
                             order,
                             MarkingScheme.Work.CODE,
                             new KeptOptions(new ResultsFolder(out, MarkingScheme.Work.CODE), lab, notice -> {}),

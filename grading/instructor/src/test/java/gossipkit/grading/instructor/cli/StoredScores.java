@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
@@ -38,7 +39,7 @@ public final class StoredScores {
         KeptOptions kept =
                 given.terms(out, lab, Work.CODE, notice -> screen.append(notice).append('\n'));
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
-            GradebookOptions.Opened opened = given.open(order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
+            GradebookOptions.Opened opened = given.open(KitFolder.find(), order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
             opened.keep();
             Consumer<List<Submission>> grader = commits -> commits.forEach(commit -> {
                 screen.append("graded: ").append(commit.name()).append('\n');

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.GradedCodeHasher;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
@@ -85,7 +86,7 @@ class ClonedSubmissionTest {
                 List.of(),
                 SubmissionDownload.ofEntry(git),
                 Schemes.plain(MarkingScheme.Work.CODE));
-        GradedCodeHasher code = new GradedCodeHasher(lab, true, false);
+        GradedCodeHasher code = new GradedCodeHasher(lab, new StarterCode(List.of()), true, false);
         Submission read = new ClonedSubmission(bare, lab.terms(), atDeadline, code, empty, shared).read();
         return assertThrows(Ungradable.class, () -> read.read(lab));
     }

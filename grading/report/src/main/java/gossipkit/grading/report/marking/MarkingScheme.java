@@ -133,7 +133,16 @@ public record MarkingScheme(
             account.add("set by your instructor: " + terms.mark.get().reason());
             return explainedMark(score, terms.mark.get().points(), Optional.empty(), account, Rule.NONE, true);
         }
-        Points earned = earned(scores, terms, account);
+        Optional<String> obstacle = obstacleOf(score, corrections);
+        Points unlimited = corrections.stream()
+                .map(Correction::points)
+                .reduce(earned(scores, terms, Rule.NONE, new ArrayList<>()), Points::plus);
+        boolean isExempt = ruleFor(score) == Rule.LIMIT && passes(unlimited, obstacle);
+        Rule rule = isExempt ? Rule.NONE : ruleFor(score);
+        Points earned = earned(scores, terms, rule, account);
+        if (isExempt) {
+            account.add("the limit without a pass does not apply, since your other points make up for the score");
+        }
         int linesOfScore = account.size();
         Points total = earned.minus(penalty(earned, terms, account));
         for (Correction correction : corrections) {
@@ -141,8 +150,6 @@ public record MarkingScheme(
             account.add(correction.toString());
         }
         boolean adjusted = !parts.isEmpty() || account.size() > linesOfScore;
-        Optional<String> obstacle = obstacleOf(score, corrections);
-        Rule rule = ruleFor(score);
         if (!adjusted && total.equals(score.points())) {
             String remark = score.result() + (rule == Rule.STARTER ? "; " + STARTER : "");
             return new Mark(total, total, passes(total, obstacle), remark, List.of(), rule, false);
@@ -180,18 +187,18 @@ public record MarkingScheme(
         return limit.orElse(FULL).percent(BigDecimal.valueOf(score.maxPoints()));
     }
 
-    /** What the score of that work counts as, and why. The reason is empty if the score counts in full. */
-    private Correction counted(Work scored, Score score) {
-        return switch (scored == work ? ruleFor(score) : Rule.NONE) {
+    /** What a score counts as, and why. The reason is empty if the score counts in full. */
+    private Correction counted(Score score, Rule rule) {
+        return switch (rule) {
             case NONE -> new Correction(score.points(), "");
             case LIMIT -> new Correction(limitFor(score), "without a pass, it counts as " + limitFor(score));
             case STARTER -> new Correction(Points.ZERO, "the untouched starter counts as 0");
         };
     }
 
-    private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> account) {
+    private Points earned(Function<Work, Score> scores, LearnerTerms terms, Rule rule, List<String> account) {
         if (parts.isEmpty()) {
-            Correction counted = counted(work, scores.apply(work));
+            Correction counted = counted(scores.apply(work), rule);
             account.add(scores.apply(work).summand() + inParentheses(counted.reason()));
             return counted.points();
         }
@@ -199,7 +206,7 @@ public record MarkingScheme(
         for (String part : parts.keySet()) {
             BigDecimal worth = BigDecimal.valueOf(parts.get(part));
             Correction share = Work.ofPart(part)
-                    .map(scored -> shareOf(scored, scores.apply(scored), worth))
+                    .map(scored -> shareOf(scores.apply(scored), scored == work ? rule : Rule.NONE, worth))
                     .orElseGet(() -> terms.parts.get(part));
             account.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
             earned = earned.plus(share.points());
@@ -207,8 +214,8 @@ public record MarkingScheme(
         return earned;
     }
 
-    private Correction shareOf(Work scored, Score score, BigDecimal worth) {
-        Correction counted = counted(scored, score);
+    private Correction shareOf(Score score, Rule rule, BigDecimal worth) {
+        Correction counted = counted(score, rule);
         String reason = counted.reason().isEmpty() ? "" : ", but " + counted.reason();
         return new Correction(counted.points().percent(worth), "score " + score.points() + " of 100" + reason);
     }

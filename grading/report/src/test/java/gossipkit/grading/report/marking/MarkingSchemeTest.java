@@ -58,6 +58,17 @@ class MarkingSchemeTest {
                         "the code cannot pass, because it breaks a guarantee");
     }
 
+    @ParameterizedTest
+    @CsvSource({"65, 20, 0, 72.0", "65, 10, 8, 70.0", "65, 17, 0, 41.0"})
+    void tooFewPointsAreNotLimitedIfTheSumPasses(int code, int talk, int added, String mark) {
+        terms.parts.put("talk", new Correction(Points.of(talk), ""));
+        terms.corrections.add(new Correction(Points.of(added), "tidy"));
+
+        assertThat(mark("parts: {code: 80, talk: 20}, maxIfNotPassed: 30", Score.of(Points.of(code), "scored"))
+                        .points())
+                .hasToString(mark);
+    }
+
     @Test
     void latenessDoesNotTriggerTheLimit() {
         terms.lateDays = Optional.of(BigDecimal.TEN.movePointLeft(1));
