@@ -20,11 +20,6 @@
 </dl>
 <h3>For spreadsheets and scripts</h3>
 <dl class="entries">
-@if(upload == Upload.MOODLE)
-<div><dt>gradebook.csv</dt><dd>The whole worksheet with the marks. Do not upload it: Moodle would strip links and lists from all comments.</dd></div>
-@elseif(upload == Upload.CANVAS)
-<div><dt>gradebook.csv</dt><dd>All learners with their marks. Do not upload it: it would replace marks that were entered since the export.</dd></div>
-@endif
 <div><dt>grades.csv</dt><dd>Each submission's score, before lateness and adjustments.</dd></div>
 @if(ofCode)
 <div><dt>class.md, class.json</dt><dd>This report as Markdown and as JSON.</dd></div>

@@ -1,6 +1,5 @@
 package gossipkit.grading.gradebook;
 
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.handin.SubmissionAuthors;
 import gossipkit.grading.gradebook.platform.CanvasExport;
@@ -87,20 +86,12 @@ record CanvasNotices(ImportFile file, SubmissionAuthors attribution, Function<Le
                     found + "because of its own late policy",
                     "to undo that, set the submission's status to \"None\" in Canvas, and export the gradebook again");
         }
-        if (sent.get().signum() > 0 && stored.get().signum() > 0 && isAllOrNothing()) {
+        if (sent.get().signum() > 0 && stored.get().signum() > 0 && file.isAllOrNothing()) {
             return notice(
                     found + "because the assignment is graded as \"Complete/Incomplete\"",
                     "if so, change it to \"Points\", and add --overwrite");
         }
         return Optional.empty();
-    }
-
-    private boolean isAllOrNothing() {
-        String full = file.column().cell(Points.of(100), true);
-        return file.format().table().rows().stream()
-                .map(row -> row.cell(file.column().index()))
-                .filter(cell -> CellNumbers.parse(cell).orElse(BigDecimal.ZERO).signum() != 0)
-                .allMatch(cell -> file.column().shows(cell, full));
     }
 
     private static Optional<Notice> notice(String text, String remedy) {

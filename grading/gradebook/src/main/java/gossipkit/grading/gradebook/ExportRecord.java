@@ -57,7 +57,8 @@ public final class ExportRecord {
         if (!Files.exists(file)) {
             return new ExportRecord(List.of());
         }
-        String damaged = " is damaged: restore it, or delete it. The kit then knows only its last export";
+        String damaged =
+                " is damaged: restore it, or delete it. The kit may then take its earlier marks in the roster for yours";
         try {
             Content content = READER.readValue(TextFile.read(file));
             if (content == null || content.exports.contains(null)) {

@@ -42,7 +42,7 @@ public final class Gradebook {
     /** The file with a line for each learner. */
     public static final String MARKS = "final.csv";
 
-    /** The file for the platform. */
+    /** The roster with the marks. Moodle and Canvas get a {@link PlatformUpload} in its place. */
     public static final String IMPORT = "gradebook.csv";
 
     static final String NOTHING = "handed in nothing";
@@ -354,8 +354,10 @@ public final class Gradebook {
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         handIns.write(out);
         out.write(MARKS, table.toString());
-        importFile.ifPresent(file -> out.write(IMPORT, file.text(written)));
-        uploadOf(results).ifPresent(upload -> upload.write(out.path()));
+        uploadOf(results)
+                .ifPresentOrElse(
+                        upload -> upload.write(out.path()),
+                        () -> importFile.ifPresent(file -> out.write(IMPORT, file.text(written))));
         if (recordsUploads) {
             uploads.write();
         }

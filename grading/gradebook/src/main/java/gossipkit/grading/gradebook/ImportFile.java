@@ -1,18 +1,22 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.ExportRecord.Export;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.LearningPlatform;
 import gossipkit.grading.gradebook.platform.MarkColumn;
+import gossipkit.grading.gradebook.platform.MoodleCourseExport;
 import gossipkit.grading.gradebook.platform.PlainRoster;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Column;
 import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.report.marking.Mark;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +48,8 @@ public final class ImportFile {
     /** The platform would store the comments as they are uploaded, so a wrong guess of their letters would stay. */
     private final boolean omitsComments;
 
+    private final boolean isAllOrNothing;
+
     private final String kind;
     private final ExportRecord exported;
     private final boolean overwrite;
@@ -55,10 +61,15 @@ public final class ImportFile {
      * @throws UsageError if the roster has no place for these marks
      */
     public ImportFile(Table roster, String assignment, String kind, ExportRecord exported, boolean overwrite) {
+        MoodleCourseExport.refuse(roster);
         this.format = LearningPlatform.formatOf(roster);
         this.column = format.column(assignment);
         this.comments = roster.indexOf(COMMENTS);
         this.omitsComments = comments != column.index() && roster.hasGuessedLetters(comments);
+        this.isAllOrNothing = roster.rows().stream()
+                .map(row -> row.cell(column.index()))
+                .filter(cell -> CellNumbers.parse(cell).orElse(BigDecimal.ZERO).signum() != 0)
+                .allMatch(cell -> column.shows(cell, column.cell(Points.of(100), true)));
         this.kind = kind;
         this.exported = exported;
         this.overwrite = overwrite;
@@ -70,6 +81,11 @@ public final class ImportFile {
 
     RosterFormat format() {
         return format;
+    }
+
+    /** Whether each mark in the roster is 0 or the maximum. */
+    boolean isAllOrNothing() {
+        return isAllOrNothing;
     }
 
     RosterCell cellOf(Learner learner) {
@@ -211,9 +227,6 @@ public final class ImportFile {
         List<List<String>> rows =
                 format.table().lines().map(cells -> padded(cells, width)).toList();
         rows.get(0).set(column.index(), column.name());
-        if (hasComments()) {
-            rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));
-        }
         marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
         List<Integer> written = format.writtenColumns(column).stream()
                 .filter(index -> index != comments || !omitsComments)

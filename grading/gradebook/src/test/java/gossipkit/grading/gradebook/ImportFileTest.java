@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +27,8 @@ class ImportFileTest {
     @Test
     void moodleGetsItsWorksheetBackOnItsOwnScale() throws IOException {
         assertThat(course(MOODLE).handIn("Wei Li_13").imported())
-                .endsWith(
-                        "Participant 12,Wei Li,wei1@uni.example,,20.00,",
+                .containsExactly(
+                        "Identifier,Full name,Email address,Grade,Maximum grade,Feedback comments",
                         "Participant 13,Wei Li,wei2@uni.example,17.50,20.00,\"a &lt;remark>\"");
     }
 
@@ -54,10 +55,8 @@ class ImportFileTest {
         assertThat(course.imported())
                 .containsExactly(
                         "Student,ID,SIS Login ID,Section,Lab 2: SWIM (8)",
-                        ",,,,",
                         "Points Possible,,,,50.00",
-                        "\"Byron, Ada\",21,ada,A,43.75",
-                        "\"Hopper, Grace\",22,grace,A,EX");
+                        "\"Byron, Ada\",21,ada,A,43.75");
         assertThat(course.graded().resolve(Gradebook.MARKS))
                 .content()
                 .contains("\"Hopper, Grace\",,,,,\"handed in nothing; the roster keeps EX");
@@ -129,7 +128,7 @@ class ImportFileTest {
         TestCourse unasked = course(CANVAS).column("essay").handIn("ada");
 
         assertThat(asked.imported()).contains("\"Byron, Ada\",21,ada,A,8.75");
-        assertThat(unasked.imported()).contains("\"Byron, Ada\",21,ada,A,9.00");
+        assertThat(unasked.imported()).noneMatch(line -> line.contains("Byron"));
         assertThat(unasked.summary())
                 .contains("already has 9.00: add --overwrite to replace it with 8.75", "1 mark is not written");
     }
@@ -141,11 +140,7 @@ class ImportFileTest {
                 "2,00|not passed: 10.0 of 100|17.50|#",
                 "2.00|not passed: 10.0 of 100 Sorry|17.50|# Sorry",
                 "2.00|<p>not passed: 10.0 of 100</p><p>See me</p>|17.50|<p>#</p><p>See me</p>",
-                "17.5|Well done|17.50|Well done",
-                "''|You have not passed: 10.0 of 100 is too few|17.50|You have not passed: 10.0 of 100 is too few",
-                "12.00|not passed: 10.0 of 100|12.00|not passed: 10.0 of 100",
-                "4.00|not passed: 20.0 of 100|4.00|not passed: 20.0 of 100",
-                "12.00|Marked on paper|12.00|Marked on paper"
+                "''|You have not passed: 10.0 of 100 is too few|17.50|You have not passed: 10.0 of 100 is too few"
             })
     void aRegradeReplacesOnlyWhatTheKitHasWritten(String grade, String comment, String newGrade, String newComment)
             throws IOException {
@@ -159,6 +154,34 @@ class ImportFileTest {
                 .isEqualTo("Participant 7,Emmy," + newGrade + ",20," + newComment.replace("#", "a &lt;remark>"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "17.5|Well done",
+                "12.00|not passed: 10.0 of 100",
+                "4.00|not passed: 20.0 of 100",
+                "12.00|Marked on paper"
+            })
+    void aRegradeLeavesOutTheRowsOfTheInstructor(String grade, String comment) throws IOException {
+        assertThat(course(WORKSHEET + "Participant 7\tEmmy\t" + grade + "\t20\t" + comment)
+                        .exported(0, "2.00", "not passed: 10.0 of 100")
+                        .handIn("emmy")
+                        .imported())
+                .containsExactly("Identifier,Full name,Grade,Maximum grade,Feedback comments");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MOODLE, CANVAS})
+    void anEarlierWholeRosterIsRemovedWhereItsUploadWouldDoHarm(String roster) throws IOException {
+        TestCourse course = course(roster).handIn("zoe", "ada");
+        Path earlier = Files.writeString(course.graded().resolve(Gradebook.IMPORT), roster);
+
+        course.graded();
+
+        assertThat(earlier).doesNotExist();
+    }
+
     @Test
     void aGuessedCodePageNeverChangesACommentOnThePlatform() throws IOException {
         Charset polish = Charset.forName("Windows-1250");
@@ -170,9 +193,8 @@ class ImportFileTest {
                 .startsWith("Identifier,Full name,Grade,Maximum grade", "Participant 7,Emmy,17.50,20");
         assertThat(new TestCourse(folder, roster + "dobrze", polish)
                         .handIn("emmy")
-                        .imported()
-                        .get(2))
-                .endsWith(",,20,dobrze");
+                        .imported())
+                .endsWith("Participant 7,Emmy,17.50,20,\"a &lt;remark>\"");
     }
 
     @Test

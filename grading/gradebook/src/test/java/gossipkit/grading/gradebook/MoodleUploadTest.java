@@ -93,11 +93,11 @@ class MoodleUploadTest {
     }
 
     @Test
-    void theKitsOwnFileMayBeTheRosterAgain() throws IOException {
+    void theKitsOwnFileAsTheRosterChangesNoRow() throws IOException {
         List<String> first =
                 emmy("Submitted", "", "Yes", "a<b \\   c").handIn(EMMY).imported();
 
-        assertThat(course(String.join("\n", first)).handIn(EMMY).imported()).isEqualTo(first);
+        assertThat(course(String.join("\n", first)).handIn(EMMY).imported()).containsExactly(first.get(0));
     }
 
     @Test

@@ -46,7 +46,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.Assertions;
 
-/** From a folder and tables to {@code gradebook.csv}. Nothing is graded: each work has a score that gives it away. */
+/** From a folder and tables to the file to upload. Nothing is graded: each work has a score that gives it away. */
 @Tag("long")
 class RandomClassesTest {
 
@@ -66,14 +66,11 @@ class RandomClassesTest {
         RandomClass course = new RandomClass(random);
         try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
             Gradebook book = marked(course, random, temporary.path());
-            List<CSVRecord> imported = rows(temporary.path().resolve("out").resolve(Gradebook.IMPORT));
+            List<CSVRecord> imported = rows(TestCourse.uploadIn(temporary.path().resolve("out")));
             List<CSVRecord> listed = rows(temporary.path().resolve("out").resolve(Gradebook.MARKS));
-            int first = imported.size() - course.people().size();
             int absent = 0;
             for (int row = 0; row < course.people().size(); row++) {
-                List<String> cells = imported.get(first + row).toList();
-                String mark = cells.get(cells.size() - 1);
-                assertThat(cells).contains(course.people().get(row).mail());
+                String mark = markOf(course.people().get(row), imported);
                 check(course, course.people().get(row), mark);
                 if (mark.isEmpty()) {
                     absent++;
@@ -130,6 +127,15 @@ class RandomClassesTest {
         Statistics.label("in Moodle").coverage(marked -> marked.check(true).percentage(share -> share > 50));
     }
 
+    /** Empty if the learner has no row: Moodle and Canvas get only the rows that change. */
+    private static String markOf(Person person, List<CSVRecord> imported) {
+        List<CSVRecord> own = imported.stream()
+                .filter(row -> row.toList().contains(person.mail()))
+                .toList();
+        assertThat(own).hasSizeLessThan(2);
+        return own.isEmpty() ? "" : own.get(0).get(own.get(0).size() - 1);
+    }
+
     private static Score mark(Random random) {
         if (random.nextBoolean()) {
             Points score = new Points(700 + random.nextInt(301));
@@ -160,7 +166,7 @@ class RandomClassesTest {
         if (steps.contains("feedback.zip")) {
             moodle.uploadFeedback(out.resolve("moodle/feedback.zip"));
         }
-        assertThat(Files.readString(out.resolve(Gradebook.IMPORT))).doesNotContain("\\\"");
+        assertThat(Files.readString(out.resolve("moodle/marks.csv"))).doesNotContain("\\\"");
     }
 
     private static void checkInMoodle(

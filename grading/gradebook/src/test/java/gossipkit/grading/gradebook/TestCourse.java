@@ -1,5 +1,7 @@
 package gossipkit.grading.gradebook;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
@@ -8,6 +10,7 @@ import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.gradebook.marking.Schemes;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.LearningPlatform;
+import gossipkit.grading.gradebook.platform.Logins;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
 import gossipkit.grading.gradebook.table.Table;
@@ -23,10 +26,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A class in which each submission scores 87.5, without any grading. */
 public final class TestCourse {
-    final List<String> warnings = new ArrayList<>();
+    public final List<String> warnings = new ArrayList<>();
 
     public static final String MOODLE = """
     \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
@@ -67,9 +71,10 @@ public final class TestCourse {
         this.charset = charset;
         this.table = table(roster, Roster.LAYOUT);
         this.roster = Roster.of(table);
+        this.roster.teams().addLab("swim");
     }
 
-    TestCourse column(String name) {
+    public TestCourse column(String name) {
         column = name;
         return this;
     }
@@ -103,6 +108,11 @@ public final class TestCourse {
 
     public TestCourse groups(String text) {
         roster.addTeams(table(text, Roster.TEAMS), new UnknownNamePolicy(warnings::add));
+        return this;
+    }
+
+    public TestCourse logins(String text) {
+        roster.logins().add(table(text, Logins.LAYOUT), new UnknownNamePolicy(warnings::add));
         return this;
     }
 
@@ -157,8 +167,18 @@ public final class TestCourse {
                 .toList();
     }
 
-    List<String> imported() throws IOException {
-        return Files.readAllLines(graded().resolve(Gradebook.IMPORT));
+    /** The lines of the file that goes to the platform. */
+    public List<String> imported() throws IOException {
+        return Files.readAllLines(uploadIn(graded()));
+    }
+
+    static Path uploadIn(Path out) {
+        List<Path> files = Stream.of(Gradebook.IMPORT, "moodle/marks.csv", "canvas/marks.csv")
+                .map(out::resolve)
+                .filter(Files::exists)
+                .toList();
+        assertThat(files).hasSize(1);
+        return files.get(0);
     }
 
     public String summary() {

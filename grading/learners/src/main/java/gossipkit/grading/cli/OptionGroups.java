@@ -18,7 +18,7 @@ final class OptionGroups {
     private static final String USUAL = "Usual options";
     private static final Group SEEDS = new Group("Random seeds", "seed hidden-seed");
     private static final Group SANDBOX = new Group("Sandbox", "isolation unsafe");
-    private static final Group MARKS = new Group("Marks and gradebook", "adjust groups column overwrite");
+    private static final Group MARKS = new Group("Marks and gradebook", "adjust groups logins column overwrite");
 
     private OptionGroups() {}
 

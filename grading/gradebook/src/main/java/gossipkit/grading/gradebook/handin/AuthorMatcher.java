@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook.handin;
 
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.platform.CloneNames;
 import gossipkit.grading.gradebook.platform.DownloadName;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MoodleWorksheet;
@@ -19,6 +20,7 @@ final class AuthorMatcher {
 
     private static final String RENAME = "rename it to the id or e-mail address of its author";
     private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
+    private static final String ADD_LOGIN = "if it is named after a login on a git host, add that with --logins";
 
     /** If this many ids in a download disagree with the roster, the two use different kinds of id. */
     private static final int MISMATCHES_MIN = 3;
@@ -28,6 +30,7 @@ final class AuthorMatcher {
 
     private final Roster roster;
     private final Set<String> courseWords;
+    private final CloneNames clones;
     private final Numbering numbering;
 
     /** How the numbers in the names of downloads relate to the ids of the roster. */
@@ -39,8 +42,9 @@ final class AuthorMatcher {
 
     AuthorMatcher(Roster roster, List<Submission> all) {
         this.roster = roster;
-        this.courseWords =
-                NamePartMatcher.sharedBy(all.stream().map(Submission::name).toList());
+        List<String> names = all.stream().map(Submission::name).toList();
+        this.courseWords = NamePartMatcher.sharedBy(names);
+        this.clones = new CloneNames(roster, names);
         this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
     }
 
@@ -71,10 +75,26 @@ final class AuthorMatcher {
                     .filter(learner -> learner.toString().equals(name))
                     .toList());
         }
-        String author = download.map(DownloadName::learner).orElse(name);
-        return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
-                .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
-                .orElseGet(() -> withAdvice(new TypedNameMatcher(roster).find(author, courseWords), renamingAdvice()));
+        return download.map(this::ofPlatformName).orElseGet(() -> ofPlainName(name));
+    }
+
+    private NameMatch ofPlatformName(DownloadName name) {
+        return name.platform()
+                .naming()
+                .authorOf(name, roster)
+                .or(() -> name.id().map(id -> ofDownload(name.learner(), id)))
+                .orElseGet(() -> withAdvice(ofTypedName(name.learner()), renamingAdvice()));
+    }
+
+    private NameMatch ofPlainName(String name) {
+        Optional<NameMatch> byLogin = clones.authorOf(name);
+        NameMatch match = byLogin.orElseGet(() -> ofTypedName(name));
+        boolean mayBeLogin = byLogin.isEmpty() && match.learners().isEmpty();
+        return withAdvice(match, mayBeLogin ? ADD_LOGIN + "; or else " + renamingAdvice() : renamingAdvice());
+    }
+
+    private NameMatch ofTypedName(String name) {
+        return new TypedNameMatcher(roster).find(name, courseWords);
     }
 
     private NameMatch ofDownload(String name, String id) {

@@ -151,7 +151,7 @@ public final class Adjustments {
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
         for (InputRow row : rows(table, matcher, List.of(column), unknown)) {
-            for (Learner learner : learnersIn(row, matcher, List.of(column), unknown)) {
+            for (Learner learner : matcher.learnersIn(row)) {
                 if (!seen.add(learner)) {
                     throw matcher.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
@@ -180,7 +180,7 @@ public final class Adjustments {
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
         List<Integer> valueColumns = columns.stream().map(table::indexOf).toList();
         for (InputRow row : rows(table, matcher, valueColumns, unknown)) {
-            List<Learner> learners = learnersIn(row, matcher, valueColumns, unknown);
+            List<Learner> learners = matcher.learnersIn(row);
             learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
@@ -237,13 +237,12 @@ public final class Adjustments {
                                 "for the sum of the parts, grade without --tests into another folder")));
     }
 
-    /** Skips a learner who has left. A row without a value is not skipped: it may be a title or wrongly split. */
-    private static List<Learner> learnersIn(
-            InputRow row, RowLearnerMatcher matcher, List<Integer> valueColumns, UnknownNamePolicy unknown) {
+    /** A row without a value is not skipped for its unknown name: it may be a title or wrongly split. */
+    private static boolean mayBeSkipped(InputRow row, List<Integer> valueColumns) {
         boolean hasValue = valueColumns.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
         boolean isBlank =
                 row.cells().size() > 1 && valueColumns.stream().map(row::cell).allMatch(String::isEmpty);
-        return (hasValue || isBlank) && matcher.skipsUnknownName(row, unknown) ? List.of() : matcher.learnersIn(row);
+        return hasValue || isBlank;
     }
 
     private record Cell(InputRow row, int index, String reason) {
@@ -321,14 +320,15 @@ public final class Adjustments {
         return days;
     }
 
-    /** The data rows, including those above the header. Warns of title lines that name a learner. */
+    /** The data rows of this cohort, including those above the header. Warns of title lines that name a learner. */
     private static List<InputRow> rows(
             Table table, RowLearnerMatcher matcher, List<Integer> valueColumns, UnknownNamePolicy unknown) {
         Predicate<String> isValue = cell -> CellNumbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
         Predicate<InputRow> hasValue =
                 row -> valueColumns.stream().map(row::cell).anyMatch(isValue);
         table.titles().stream().filter(hasValue.negate()).forEach(title -> matcher.checkTitle(title, unknown));
-        return table.rows(hasValue.and(matcher::mentionsSomebody));
+        List<InputRow> rows = table.rows(hasValue.and(matcher::mentionsSomebody));
+        return matcher.withoutUnknown(rows, row -> mayBeSkipped(row, valueColumns), unknown);
     }
 
     public LearnerTerms of(Learner learner) {

@@ -95,6 +95,29 @@ public final class PersonColumns {
                 .toList();
     }
 
+    private PersonColumns(int name, int firstName, int lastName, List<Integer> platformIds, List<Integer> ids) {
+        this.name = name;
+        this.firstName = firstName;
+        this.lastName = lastName;
+        this.platformIds = platformIds;
+        this.ids = ids;
+    }
+
+    /** Reads only that column, which may hold a name or any id. */
+    static PersonColumns only(int column) {
+        return new PersonColumns(column, -1, -1, List.of(), List.of());
+    }
+
+    /** A copy for which that column holds no id. */
+    PersonColumns without(int idColumn) {
+        List<Integer> others = ids.stream().filter(column -> column != idColumn).toList();
+        return new PersonColumns(name, firstName, lastName, platformIds, others);
+    }
+
+    boolean isEmpty() {
+        return name < 0 && firstName < 0 && lastName < 0 && ids.isEmpty();
+    }
+
     /** The person's full name; empty if the row has no name. */
     String name(InputRow row) {
         String whole = id(row, name);

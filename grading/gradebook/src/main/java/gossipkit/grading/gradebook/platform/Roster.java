@@ -41,6 +41,7 @@ public final class Roster {
     private final Optional<RosterFormat> format;
     private final List<Learner> learners;
     private final Teams teams = new Teams();
+    private final Logins logins = new Logins(this);
     private final NameIndex<Learner> byName = NameIndex.forPeople();
     private final NameIndex<Learner> byId = NameIndex.forPeople();
     private final NameIndex<Learner> byIdWithoutZeros = NameIndex.forPeople();
@@ -60,6 +61,7 @@ public final class Roster {
         List<Learner> learners = IntStream.range(0, table.rows().size())
                 .boxed()
                 .flatMap(row -> format.learner(columns, table.rows().get(row), row).stream())
+                .filter(learner -> !SummaryRow.is(learner))
                 .toList();
         if (learners.isEmpty()) {
             throw new UsageError(table.source() + " names no learners: write one in each row below the header");
@@ -113,9 +115,8 @@ public final class Roster {
         int group = table.indexOf(PersonColumns.GROUP);
         table.titles().forEach(title -> names.checkTitle(title, unknown));
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
-        List<InputRow> rows = table.rows().stream()
-                .filter(row -> row.cell(group).isEmpty() || !names.skipsUnknownName(row, unknown))
-                .toList();
+        List<InputRow> rows =
+                names.withoutUnknown(table.rows(), row -> row.cells().size() > 1, unknown);
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
         for (int row = 0; row < members.size(); row++) {
             join(members.get(row), rows.get(row), group);
@@ -176,6 +177,10 @@ public final class Roster {
 
     public Teams teams() {
         return teams;
+    }
+
+    public Logins logins() {
+        return logins;
     }
 
     /** Those with that name, e-mail address or {@link Learner#toString}, apart from case. */

@@ -6,13 +6,21 @@ import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the learners whom each row of an instructor's table names. The name and the ids in a row must agree. */
 public final class RowLearnerMatcher {
+
+    private static final int EXAMPLES_MAX = 5;
 
     private final Roster roster;
     private final Table table;
@@ -22,9 +30,14 @@ public final class RowLearnerMatcher {
 
     /** @param submissions gives the authors if a text is the name of a submission */
     public RowLearnerMatcher(Roster roster, Table table, Function<String, Optional<NameMatch>> submissions) {
+        this(roster, table, new PersonColumns(table), submissions);
+    }
+
+    RowLearnerMatcher(
+            Roster roster, Table table, PersonColumns columns, Function<String, Optional<NameMatch>> submissions) {
         this.roster = roster;
         this.table = table;
-        this.columns = new PersonColumns(table);
+        this.columns = columns;
         this.groupColumn = table.indexOf(PersonColumns.GROUP);
         this.submissions = submissions;
     }
@@ -41,23 +54,87 @@ public final class RowLearnerMatcher {
         }
     }
 
-    /** Warns and returns true if the row's name is not on the roster. Throws a {@link UsageError} for a typo. */
-    public boolean skipsUnknownName(InputRow row, UnknownNamePolicy unknown) {
-        Optional<String> name = nameIn(row, columns, groupColumn);
-        if (name.isEmpty() || mentionsSomebody(row)) {
-            name.ifPresent(unknown::addFitted);
-            return false;
+    /**
+     * The rows without those of learners who have left, or who are in another section. These get one warning.
+     *
+     * @param mayBeSkipped false for a row that has to name a learner of the roster
+     * @throws UsageError if a name is probably misspelt
+     */
+    public List<InputRow> withoutUnknown(
+            List<InputRow> rows, Predicate<InputRow> mayBeSkipped, UnknownNamePolicy unknown) {
+        Map<InputRow, NameMatch> matches = new HashMap<>();
+        rows.forEach(row -> matches.put(row, match(row)));
+        Set<Learner> withOwnRow = matches.values().stream()
+                .filter(NameMatch::isSure)
+                .flatMap(match -> match.learners().stream())
+                .collect(Collectors.toSet());
+        boolean listsOthers =
+                matches.values().stream().anyMatch(match -> match.learners().isEmpty());
+        List<InputRow> known = new ArrayList<>();
+        List<InputRow> skipped = new ArrayList<>();
+        for (InputRow row : rows) {
+            List<Learner> learners = matches.get(row).learners();
+            boolean isNamesake = listsOthers && withOwnRow.containsAll(learners) && isOtherThan(learners, row);
+            if ((learners.isEmpty() || isNamesake) && nameIn(row).isPresent() && mayBeSkipped.test(row)) {
+                skipped.add(row);
+            } else {
+                nameIn(row).ifPresent(unknown::addFitted);
+                known.add(row);
+            }
         }
-        requireSureLetters(row, name.get());
-        unknown.correctionOf(name.get(), roster).ifPresent(meant -> {
-            throw wrong(
-                    row,
-                    "is nobody in this cohort; did you mean " + Harmless.name(meant)
-                            + "? Correct the line, or remove it");
-        });
-        String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
-        unknown.warn(wrong(row, cause + validNamesAdvice()).getMessage());
-        return true;
+        if (!skipped.isEmpty()) {
+            requireNoTypo(skipped, unknown);
+            unknown.warn(warningOf(skipped));
+        }
+        return known;
+    }
+
+    /** Whether the row's id shows that it means none of these learners, however alike the names are. */
+    private boolean isOtherThan(List<Learner> learners, InputRow row) {
+        return !learners.isEmpty()
+                && !columns.name(row).isEmpty()
+                && filledIds(row).stream().allMatch(column -> byId(row, column).isEmpty())
+                && learners.stream().allMatch(learner -> hasOtherId(learner, row));
+    }
+
+    /** With several unknown names, the table covers more than this roster, and a similar number is another learner's. */
+    private void requireNoTypo(List<InputRow> skipped, UnknownNamePolicy unknown) {
+        TypoFinder typos = new TypoFinder(roster);
+        boolean isOnlyName = namesIn(skipped).size() == 1;
+        for (InputRow row : skipped) {
+            String name = nameIn(row).orElseThrow();
+            requireSureLetters(row, name);
+            Optional<String> meant = Optional.of(name)
+                    .filter(any -> !unknown.hasFitted(name))
+                    .flatMap(isOnlyName ? typos::ofAnyCharacter : typos::ofLetters)
+                    .filter(similar -> !isOtherThan(roster.withExactly(similar), row));
+            if (meant.isPresent()) {
+                throw wrong(
+                        row,
+                        "is nobody in this cohort; did you mean " + Harmless.name(meant.get())
+                                + "? Correct the line, or remove it");
+            }
+        }
+    }
+
+    private String warningOf(List<InputRow> skipped) {
+        if (skipped.size() == 1) {
+            String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
+            return wrong(skipped.get(0), cause + validNamesAdvice()).getMessage();
+        }
+        List<String> names = namesIn(skipped);
+        return table.source() + ": " + skipped.size() + " lines are ignored, because they name nobody in this cohort: "
+                + names.stream().limit(EXAMPLES_MAX).map(Harmless::name).collect(Collectors.joining("; "))
+                + (names.size() > EXAMPLES_MAX ? " and " + (names.size() - EXAMPLES_MAX) + " more" : "")
+                + ". Unless these learners have left or are in another section, write " + validNamesAdvice();
+    }
+
+    private List<String> namesIn(List<InputRow> rows) {
+        return rows.stream().flatMap(row -> nameIn(row).stream()).distinct().toList();
+    }
+
+    Optional<String> nameIn(InputRow row) {
+        return nameIn(row, columns, groupColumn);
     }
 
     /** A wrong guess of a code page makes a name unknown, and ignoring its line would give a wrong mark. */

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,9 @@ public final class Teams {
     private final Map<String, Team> byName = new LinkedHashMap<>();
     private final Map<Learner, Team> byMember = new HashMap<>();
     private final NameIndex<String> index = NameIndex.forTeams();
-    private final Map<String, TeamSpelling> spellings = new HashMap<>();
+    private final Map<TeamSpelling, Set<String>> bySpelling = new HashMap<>();
+    private final Map<List<String>, SpellingIndex> lettersByLabels = new HashMap<>();
+    private final Map<String, List<Team>> spelledLike = new ConcurrentHashMap<>();
     private final Set<String> labWords = new HashSet<>();
 
     /** Two teams whose names differ only in punctuation stay two teams. */
@@ -41,7 +44,11 @@ public final class Teams {
         }
         String key = name.toLowerCase(Locale.ROOT);
         Team team = byName.computeIfAbsent(key, first -> new Team(name, new LinkedHashSet<>()));
-        spellings.computeIfAbsent(team.name, TeamSpelling::of);
+        TeamSpelling spelling = TeamSpelling.of(team.name);
+        bySpelling.computeIfAbsent(spelling, first -> new LinkedHashSet<>()).add(key);
+        lettersByLabels
+                .computeIfAbsent(spelling.labels(), first -> new SpellingIndex())
+                .add(spelling.letters());
         team.members.add(member);
         byMember.put(member, team);
         index.add(name, key);
@@ -58,11 +65,20 @@ public final class Teams {
         return labWords.containsAll(NormalizedWords.of(part));
     }
 
-    /** The other teams whose names may be other spellings of that team's name. */
+    /** The other teams whose names may be other spellings of that team's name. Ask only when all teams are added. */
     public Stream<Team> spelledLike(Team team) {
-        return byName.values().stream()
-                .filter(other -> !other.name.equals(team.name))
-                .filter(other -> spellings.get(team.name).resembles(spellings.get(other.name)));
+        return spelledLike.computeIfAbsent(team.name, this::findSpelledLike).stream();
+    }
+
+    private List<Team> findSpelledLike(String name) {
+        TeamSpelling own = TeamSpelling.of(name);
+        return lettersByLabels.get(own.labels()).near(own.letters()).stream()
+                .map(letters -> new TeamSpelling(letters, own.labels()))
+                .filter(own::resembles)
+                .flatMap(spelling -> bySpelling.get(spelling).stream())
+                .map(byName::get)
+                .filter(other -> !other.name.equals(name))
+                .toList();
     }
 
     static boolean isNoTeam(String name) {

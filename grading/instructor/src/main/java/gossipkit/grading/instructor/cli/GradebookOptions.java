@@ -13,6 +13,8 @@ import gossipkit.grading.gradebook.ImportFile;
 import gossipkit.grading.gradebook.UploadRecord;
 import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.platform.Logins;
+import gossipkit.grading.gradebook.platform.MoodleCourseExport;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
@@ -42,14 +44,15 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description = "The learners, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
                     + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
-                    + ", and for Moodle or Canvas the files to upload in moodle/ or canvas/.")
+                    + " to upload, or else the files for Moodle or Canvas in moodle/ or canvas/.")
     private Optional<Path> roster = Optional.empty();
 
     @Option(
             names = "--column",
             paramLabel = "NAME",
             description =
-                    "The roster's column for the marks. In a platform's export, some whole words of the column's name are enough.")
+                    "The roster's column for the marks. In a platform's export, some whole words of the column's name are enough."
+                            + " Marks are scaled to a maximum in its name, as in \"Lab [20]\".")
     private Optional<String> column = Optional.empty();
 
     @Option(
@@ -62,6 +65,13 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description = "The teams, if the roster has no column Group: a table with name, group.")
     private Optional<Path> groups = Optional.empty();
+
+    @Option(
+            names = "--logins",
+            paramLabel = "FILE",
+            description = "The logins after which git clones are named, if the roster lacks them: a table with name,"
+                    + " login, or the roster of GitHub Classroom or Classroom 50.")
+    private Optional<Path> logins = Optional.empty();
 
     @Option(names = "--late", paramLabel = "FILE", description = "Late submissions: a table with name, days.")
     private Optional<Path> late = Optional.empty();
@@ -140,6 +150,17 @@ final class GradebookOptions {
      * @throws UsageError if the folder or one of the files is wrong
      */
     Opened open(Lab lab, Work work, Path folder, KeptOptions kept, Optional<HandInReader> handIns) {
+        return open(lab, work, folder, kept, handIns, roster -> {});
+    }
+
+    /** @param addNames gives the roster's learners more names that their submissions may have */
+    Opened open(
+            Lab lab,
+            Work work,
+            Path folder,
+            KeptOptions kept,
+            Optional<HandInReader> handIns,
+            Consumer<Roster> addNames) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
@@ -157,6 +178,12 @@ final class GradebookOptions {
                 .ifPresent(teams -> learners.orElseThrow(() ->
                                 new UsageError("--groups needs --roster: the marks of a team go to its members there"))
                         .addTeams(teams.reportIgnored(kept::tell), kept.unknownNames()));
+        kept.table("logins", logins, Logins.LAYOUT)
+                .ifPresent(rows -> learners.orElseThrow(
+                                () -> new UsageError("--logins needs --roster: a login stands for a learner there"))
+                        .logins()
+                        .add(rows, kept.unknownNames()));
+        learners.ifPresent(addNames);
         String kind = work.kindIn(lab);
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
         ExportRecord exported = ExportRecord.read(kept.out());
@@ -252,6 +279,8 @@ final class GradebookOptions {
 
     /** @throws UsageError if the roster is wrong */
     Roster roster(Consumer<String> warnings) {
-        return Roster.of(Table.read(roster.orElseThrow(), Roster.LAYOUT, warnings));
+        Table table = Table.read(roster.orElseThrow(), Roster.LAYOUT, warnings);
+        MoodleCourseExport.refuse(table);
+        return Roster.of(table);
     }
 }

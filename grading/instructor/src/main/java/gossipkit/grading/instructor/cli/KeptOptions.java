@@ -46,11 +46,12 @@ final class KeptOptions {
             "late",
             "late-cost",
             "late-from-roster",
+            "logins",
             OptionsFolder.NOTES,
             "roster",
             "seed");
 
-    private static final List<String> TABLES_NAMING_LEARNERS = List.of("adjust", "late", "groups");
+    private static final List<String> TABLES_NAMING_LEARNERS = List.of("adjust", "late", "groups", "logins");
     private static final List<String> ADJUSTMENT_TABLES = List.of("adjust", "late");
 
     private final ResultsFolder results;

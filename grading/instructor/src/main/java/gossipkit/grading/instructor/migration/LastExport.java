@@ -8,6 +8,7 @@ import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.platform.SummaryRow;
 import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Column;
 import gossipkit.grading.gradebook.table.Table;
@@ -31,7 +32,12 @@ final class LastExport {
         List<String> header = format.table().header();
         MarkColumn column =
                 format.column(format.has(Column.text(assignment)) ? assignment : header.get(header.size() - 1));
-        List<List<String>> lines = Table.cellsOf(out.resolve(Gradebook.MARKS), "learner", "final", "passed", "remark");
+        // Up to 1.9.0, a row such as "Total" had a line in final.csv.
+        List<List<String>> lines =
+                Table.cellsOf(out.resolve(Gradebook.MARKS), "learner", "final", "passed", "remark").stream()
+                        .filter(line -> !SummaryRow.isLabel(line.get(0))
+                                || !roster.withExactly(line.get(0)).isEmpty())
+                        .toList();
         List<Export> exports = new ArrayList<>();
         for (int index = 0; index < Math.min(lines.size(), roster.learners().size()); index++) {
             Learner learner = roster.learners().get(index);

@@ -49,7 +49,7 @@ class ExportedMarksTest {
     @Test
     void anExemptionIsNeverReplaced() {
         assertThat(desk.run(60, canvas("EX"), "--overwrite")).contains("never replaces");
-        assertThat(desk.out("gradebook.csv")).content().contains(",EX");
+        assertThat(desk.out("canvas/marks.csv")).content().doesNotContain("Emmy");
     }
 
     @Test
