@@ -141,32 +141,40 @@ class CourseTest {
                 "points: {compare: 50, merge: 50, overwrite: 0, conflict: 0, answer: 0, delete: 0, restart: 0}"
             })
     @Tag("weekly")
-    void inAHuntOfAShortLabAnUntouchedClassLosesPointsAndIsNotMended(String settings) throws Exception {
+    void inAHuntOfAShortLabAClassThatKeepsItsBugIsNotMended(String settings) throws Exception {
         write("course/course.yaml", "labs: {versions: {" + settings + "}}");
         String hunt = dealHunt();
+        for (String learner : List.of("ada", "bob", "cy", "di")) {
+            handInWithBug(learner);
+        }
 
-        assertThat(kit(0, hunt + " --mark exam/learners").lines().filter(line -> line.matches("(ada|bob|cy|di): .*")))
+        assertThat(kit(0, hunt + " --mark in").lines().filter(line -> line.matches("(ada|bob|cy|di): .*")))
                 .hasSize(4)
                 .allSatisfy(line -> assertThat(line).containsPattern("not mended: it gets \\d\\d?\\.\\d, and fails"));
     }
 
     @Test
     @Tag("weekly")
-    void aHuntSaysSoIfTheChecksOfABugWereDroppedAfterItWasDealt() throws Exception {
+    void ifTheChecksOfABugWereDroppedAfterItWasDealtOnlyAFixEarnsPoints() throws Exception {
         String hunt = dealHunt();
         write("course/course.yaml", "labs: {versions: {points: {merge: 50, delete: 0, restart: 0}}}");
         String file = "/VersionedRegister.java";
-        for (String idle : List.of("ada", "di")) {
-            write("in/" + idle + file, Files.readString(folder.resolve("exam/learners/" + idle + file)));
-        }
         Path variants = KitFolder.find().variants(Labs.of("versions"));
-        write("in/bob" + file, Files.readString(variants.resolve("compares-first" + file)));
+        write("mended/di" + file, Files.readString(variants.resolve("compares-first" + file)));
+        write("idle/di" + file, Files.readString(folder.resolve("exam/learners/di" + file)));
+        handInWithBug("di");
 
         assertThat(kit(0, hunt)).contains("different bugs in the kit: 24, in the graded tasks: 18");
-        assertThat(kit(0, hunt + " --mark in"))
-                .containsPattern("ada: 0.0, .*; not mended: ")
-                .containsPattern("(?m)bob: 50.0, .*; mended$")
-                .containsPattern("di: 50.0, .*; counts as mended, but no check of this course notices the bug");
+        assertThat(kit(0, hunt + " --mark mended")).containsPattern("(?m)di: 50.0, .*; mended$");
+        assertThat(kit(0, hunt + " --mark idle")).containsPattern("di: 0.0, .*; not mended: ");
+        assertThat(kit(0, hunt + " --mark in")).containsPattern("no mark for di: .*no check of this course notices");
+    }
+
+    /** Changes the learner's class without an effect. */
+    private void handInWithBug(String learner) throws Exception {
+        String file = learner + "/VersionedRegister.java";
+        String given = Files.readString(folder.resolve("exam/learners/" + file));
+        write("in/" + file, given.stripTrailing().replaceFirst("}$", "private void unused() {} }"));
     }
 
     /** Returns the command that has dealt it. With this secret, the bug of di is in the task delete. */

@@ -23,6 +23,7 @@ import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.Bug;
+import gossipkit.grading.instructor.exam.BugDetector;
 import gossipkit.grading.instructor.exam.Hunt;
 import gossipkit.grading.instructor.exam.HuntMarker;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -85,9 +87,14 @@ final class HuntCommand extends Subcommand {
     private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
         Lab lab = hunt.task().lab();
         List<Bug> bugs = Bug.all(equipment.kit(), lab);
-        if (bugs.isEmpty()) {
-            throw new UsageError(
-                    "the lab " + lab + " has no mutants for its graded tasks, so there are no bugs to deal out");
+        // Learners look for their bug with the course's checks, and the detailed ones mark the fix.
+        Predicate<Bug> isNoticed = noticedBy(lab, seed);
+        if (lab.marking() == Marking.PAGE) {
+            isNoticed = isNoticed.and(noticedBy(lab.with(Marking.RULES), seed));
+        }
+        if (bugs.stream().noneMatch(isNoticed)) {
+            throw new UsageError("the lab " + lab
+                    + " has no mutants that the checks of its graded tasks notice, so there are no bugs to deal out");
         }
         if (Files.notExists(equipment.kit().bugs(lab))) {
             terminal.notice("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"
@@ -96,13 +103,17 @@ final class HuntCommand extends Subcommand {
         int inKit = Bug.all(equipment.kit(), Labs.whole(lab.id())).size();
         gradebook.migrate(folder, lab, MarkingScheme.Work.HUNT).forEach(terminal::notice);
         ResultsFormat.write(OutputFolder.ownerOnly(folder).path());
-        int now = hunt.deal(roster, bugs, seed.value());
+        int now = hunt.deal(roster, bugs, isNoticed, seed.value());
         lab.terms().course().ifPresent(this::say);
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
                 + inKit + (inKit == bugs.size() ? "" : ", in the graded tasks: " + bugs.size()));
         say("for learners: " + hunt.learners() + ", a folder for each");
         say("who has which bug, only for you: " + hunt.key());
         return ExitStatus.OK;
+    }
+
+    private Predicate<Bug> noticedBy(Lab lab, Seed seed) {
+        return new BugDetector(equipment.outcomes(lab), equipment.loader(), seed.value())::notices;
     }
 
     private ExitStatus mark(Hunt hunt, Seed seed) {
@@ -113,7 +124,7 @@ final class HuntCommand extends Subcommand {
         KeptOptions kept = gradebook.terms(folder, lab, MarkingScheme.Work.HUNT, terminal::notice);
         kept.seed(Optional.of(seed));
         GradebookOptions.Opened opened =
-                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, kept, Optional.empty());
+                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, kept, Optional.empty(), hunt::addFolderNames);
         opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();
@@ -127,6 +138,7 @@ final class HuntCommand extends Subcommand {
                     hunt.task(),
                     // The bugs break the detailed rules, which a short lab might not notice.
                     equipment.outcomes(lab.with(Marking.RULES)),
+                    equipment.outcomes(Labs.whole(lab.id())),
                     new OwnTestsGrader(equipment.kit(), lab),
                     subjects,
                     tests,

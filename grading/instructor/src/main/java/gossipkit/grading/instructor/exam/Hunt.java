@@ -17,13 +17,16 @@ import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The folder of a hunt: what each learner was given, and which bug is in it. */
@@ -86,21 +89,35 @@ public final class Hunt {
     /**
      * Gives a bug to each learner who has none yet. No bug is used twice before all are used once.
      *
+     * @param isNoticed must hold for one of the bugs at least. It runs checks, so only a bug whose turn it is gets tried
      * @return how many got one
      * @throws UsageError if two learners cannot be told apart, or the folder cannot be written
      */
-    public int deal(Roster roster, List<Bug> bugs, long secret) {
-        List<String> names = new ArrayList<>(
-                roster.learners().stream().map(this::nameOf).sorted().toList());
-        names.stream()
-                .filter(name -> Collections.frequency(names, name) > 1)
-                .findFirst()
-                .ifPresent(twice -> {
-                    throw new UsageError(
-                            "the roster has several learners called " + twice + ": add something to their names");
-                });
+    public int deal(Roster roster, List<Bug> bugs, Predicate<Bug> isNoticed, long secret) {
+        SortedSet<String> names = new TreeSet<>();
+        for (Learner learner : roster.learners()) {
+            if (!names.add(nameOf(learner))) {
+                throw new UsageError(
+                        "the roster has several learners called " + nameOf(learner) + ": add something to their names");
+            }
+        }
         names.removeAll(dealt.keySet());
-        names.forEach(name -> deal(name, bugs, secret));
+        FolderNames folders =
+                new FolderNames(dealt.values().stream().map(Dealt::folder).toList());
+        Map<String, Integer> uses = new HashMap<>();
+        dealt.values().forEach(one -> uses.merge(one.mutant.id(), 1, Integer::sum));
+        for (String name : names) {
+            Bug bug = bugs.stream()
+                    .sorted(Comparator.comparing(
+                                    (Bug one) -> uses.getOrDefault(one.mutant().id(), 0))
+                            .thenComparing(
+                                    one -> draw(secret, name, one.mutant().id())))
+                    .filter(isNoticed)
+                    .findFirst()
+                    .orElseThrow();
+            uses.merge(bug.mutant().id(), 1, Integer::sum);
+            give(name, folders.add(name), bug, secret);
+        }
         StringBuilder table = new StringBuilder(CsvLine.of("learner", "folder", "bug", "rule", "title"));
         dealt.forEach((name, one) ->
                 table.append(CsvLine.of(name, one.folder, one.mutant.id(), one.mutant.rule(), one.mutant.title())));
@@ -108,13 +125,7 @@ public final class Hunt {
         return names.size();
     }
 
-    private void deal(String name, List<Bug> bugs, long secret) {
-        List<KnownMutant> used = dealt.values().stream().map(Dealt::mutant).toList();
-        Bug bug = Collections.min(
-                bugs,
-                Comparator.comparing((Bug one) -> Collections.frequency(used, one.mutant()))
-                        .thenComparing(one -> draw(secret, name, one.mutant().id())));
-        String own = new FolderNames(dealt.values().stream().map(Dealt::folder).toList()).add(name);
+    private void give(String name, String own, Bug bug, long secret) {
         OutputFolder files = new OutputFolder(learners().resolve(own));
         files.write(lab.exercise().file(), bug.rearranged(draw(secret, name, "order")));
         files.write(HuntTask.TEST, task.test());
@@ -130,6 +141,15 @@ public final class Hunt {
                 .number();
     }
 
+    /** Lets a submission be named after its author's folder, also if it has lost letters, as for "Zoë Weiß". */
+    public void addFolderNames(Roster roster) {
+        for (Learner learner : roster.learners()) {
+            Optional.ofNullable(dealt.get(nameOf(learner)))
+                    .filter(one -> !roster.withDownloadName(one.folder).equals(List.of(learner)))
+                    .ifPresent(one -> roster.logins().add(one.folder, learner));
+        }
+    }
+
     /** What that learner was given, if anything. */
     public Optional<Bug> bugOf(Learner learner) {
         return Optional.ofNullable(dealt.get(nameOf(learner)))
@@ -141,13 +161,14 @@ public final class Hunt {
     }
 
     /**
-     * The name in the list of bugs. A list from an earlier release may have a learner under an id, if that release did
-     * not know the roster's column of names, and has question marks for joiners.
+     * The name in the list of bugs. It lacks the platform's number if the hunt began with a roster without one. A list
+     * from an earlier release may have a learner under an id, if that release did not know the roster's column of
+     * names, and has question marks for joiners.
      */
     private String nameOf(Learner learner) {
         String name = CsvLine.text(learner.toString());
         Stream<String> earlier = Stream.concat(
-                Stream.of(name.replaceAll("[\u200c\u200d]", "?")),
+                Stream.of(name.replaceAll("[\u200c\u200d]", "?"), CsvLine.text(learner.name())),
                 learner.ids().stream()
                         .flatMap(id -> Stream.of(id, learner.name() + "_" + id))
                         .map(CsvLine::text));

@@ -13,6 +13,7 @@ import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.core.submission.UngradedCode;
@@ -26,12 +27,14 @@ import java.util.Optional;
  * Marks what learners hand in: half of the points for showing the bug, half for mending it.
  *
  * @param grader of the lab; need not explain failures
+ * @param wholeLab has the checks that the course drops too
  * @param subjects where mended classes run
  * @param isolated where tests run
  */
 public record HuntMarker(
         HuntTask task,
         Grader grader,
+        Grader wholeLab,
         OwnTestsGrader tests,
         IsolatedSubjects subjects,
         IsolatedTests isolated,
@@ -40,10 +43,13 @@ public record HuntMarker(
     private static final Points HALF = Points.of(50);
 
     /**
-     * @throws Ungradable if there is no mark, since the submission cannot be opened or is ambiguous
+     * @throws Ungradable if there is no mark: the submission cannot be opened or is ambiguous, or no check can judge it
      * @throws GraderFault if the grader itself fails
      */
     public Score mark(Submission submission, Bug bug) throws Ungradable {
+        if (isUntouched(submission, bug)) {
+            return Score.of(Points.ZERO, "the files are as they were handed out");
+        }
         Optional<String> notShown = whyNotShown(submission, bug);
         Optional<String> notMended;
         String graded = "";
@@ -60,23 +66,33 @@ public record HuntMarker(
             notMended = reason(why);
         }
         Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
-        String mending = notMended
-                .map("not mended: "::concat)
-                .orElseGet(() -> isMissedByChecks(bug)
-                        ? "counts as mended, but no check of this course notices the bug"
-                        : "mended");
+        String mending = notMended.map("not mended: "::concat).orElse("mended");
         return Score.of(score, notShown.map("not shown: "::concat).orElse("shown") + "; " + mending + graded);
     }
 
-    /** A course may have dropped each check that notices a bug. Then a pass says nothing about a fix. */
-    private boolean isMissedByChecks(Bug bug) {
+    private boolean isUntouched(Submission submission, Bug bug) {
         try {
-            return !grader.lab().terms().dropped().isEmpty()
-                    && whyNotFull(bug.asSubmission(grader.lab())).isEmpty();
+            return isUnchanged(
+                            submission.readChanged(grader.lab(), bug.source()).base(), bug)
+                    && isSameCode(
+                            submission
+                                    .read(grader.lab(), HuntTask.TEST, task.test())
+                                    .files()
+                                    .get(HuntTask.TEST),
+                            task.test());
         } catch (Ungradable why) {
-            why.requireSubjectAtFault();
+            // Marking names the file that is missing or unreadable.
             return false;
         }
+    }
+
+    private static boolean isUnchanged(SubjectSources mended, Bug bug) {
+        return mended.files().size() == 1
+                && isSameCode(mended.files().get(mended.lab().exercise().file()), bug.source());
+    }
+
+    private static boolean isSameCode(String one, String other) {
+        return SourceOutline.of(one).codeHash().equals(SourceOutline.of(other).codeHash());
     }
 
     private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {
@@ -101,18 +117,41 @@ public record HuntMarker(
 
     private Optional<String> whyNotMended(SubjectSources mended, Bug bug) throws Ungradable {
         String file = grader.lab().exercise().file();
+        if (isUnchanged(mended, bug)) {
+            return Optional.of(file + " is as it was handed out");
+        }
         Fingerprinting prints = new Fingerprinting(List.of());
         // Else the published solution would mend every bug.
         if (prints.of(List.of(mended.files().get(file))).percentOfBoth(prints.of(List.of(bug.source())))
                 < AlikeSources.PERCENT_MIN) {
             return Optional.of(file + " is not the class that you got");
         }
-        return whyNotFull(mended);
+        Optional<String> failure = whyNotFull(mended, grader);
+        if (failure.isEmpty() && !notices(grader, bug)) {
+            requireProofByDroppedChecks(mended, bug);
+        }
+        return failure;
     }
 
-    private Optional<String> whyNotFull(SubjectSources mended) throws Ungradable {
+    /** A dropped check can confirm a fix. It may be unfair, so its failure costs no points: the instructor decides. */
+    private void requireProofByDroppedChecks(SubjectSources mended, Bug bug) throws Ungradable {
+        SubjectSources inWholeLab = new SubjectSources(mended.name(), wholeLab.lab(), mended.files());
+        if (!notices(wholeLab, bug) || whyNotFull(inWholeLab, wholeLab).isPresent()) {
+            throw new Ungradable(
+                    Verdict.AMBIGUOUS,
+                    mended.name(),
+                    "no check of this course notices the bug " + bug.mutant().id()
+                            + ", so the kit cannot tell whether it is mended: read the code, and set mark in --adjust");
+        }
+    }
+
+    private boolean notices(Grader checks, Bug bug) {
+        return new BugDetector(checks, subjects, seed).notices(bug);
+    }
+
+    private Optional<String> whyNotFull(SubjectSources mended, Grader checks) throws Ungradable {
         try (LoadedSubject loaded = subjects.load(mended)) {
-            GradeReport report = new LearnersView(false, false).of(grader.grade(loaded, seed, Optional.empty()));
+            GradeReport report = new LearnersView(false, false).of(checks.grade(loaded, seed, Optional.empty()));
             if (report.verdict() != Verdict.GRADED) {
                 throw new Ungradable(
                         report.verdict(), mended.name(), report.reason().orElseThrow());

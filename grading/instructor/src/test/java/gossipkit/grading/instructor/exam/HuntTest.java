@@ -10,6 +10,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ class HuntTest {
 
     private static final KitFolder KIT = KitFolder.find();
     private static final List<Bug> BUGS = Bug.all(KIT, Swim.LAB);
+    private static final Predicate<Bug> ANY = bug -> true;
 
     @TempDir
     private Path folder;
@@ -57,10 +60,10 @@ class HuntTest {
     @Test
     void fortyGetFortyBugsAndKeepThemWhenMoreCome() {
         Roster forty = roster(40);
-        hunt("one").deal(forty, BUGS, 1);
+        hunt("one").deal(forty, BUGS, ANY, 1);
         List<KnownMutant> first = bugs("one", forty);
 
-        assertThat(hunt("one").deal(roster(45), BUGS, 1)).isEqualTo(5);
+        assertThat(hunt("one").deal(roster(45), BUGS, ANY, 1)).isEqualTo(5);
 
         assertThat(bugs("one", roster(45))).doesNotHaveDuplicates().containsSequence(first);
     }
@@ -69,16 +72,63 @@ class HuntTest {
     void whoIsListedUnderAnIdKeepsTheBugWhenTheRostersNamesAreRead() throws IOException {
         Roster byId = roster("ID\nTeilnehmer/in7\nTeilnehmer/in8\n");
         Roster byName = roster("ID,Vollst\u00e4ndiger Name,Bewertung\nTeilnehmer/in7,Emmy,\nTeilnehmer/in8,Kurt,\n");
-        hunt("one").deal(byId, BUGS, 1);
+        hunt("one").deal(byId, BUGS, ANY, 1);
 
-        assertThat(hunt("one").deal(byName, BUGS, 1)).isZero();
+        assertThat(hunt("one").deal(byName, BUGS, ANY, 1)).isZero();
         assertThat(bugs("one", byName)).isEqualTo(bugs("one", byId));
+    }
+
+    @Test
+    void aBugThatNoCheckNoticesIsNotDealt() {
+        List<Bug> noticed = BUGS.subList(3, 5);
+
+        hunt("one").deal(roster(4), BUGS, noticed::contains, 1);
+
+        assertThat(bugs("one", roster(4)))
+                .containsOnly(noticed.get(0).mutant(), noticed.get(1).mutant());
+    }
+
+    @Test
+    void theChecksOfACourseMissTheBugsOfWhatItDrops() {
+        Lab whole = Labs.of("versions");
+        Lab shorter = CourseLabs.of("versions", "points: {merge: 50, delete: 0, restart: 0}");
+        Equipment kit = Equipment.ofKit();
+
+        assertThat(Bug.all(KIT, whole))
+                .filteredOn(bug -> bug.mutant().declared().equals("delete"))
+                .allMatch(new BugDetector(kit.outcomes(whole), kit.loader(), 1)::notices)
+                .anyMatch(Predicate.not(new BugDetector(kit.outcomes(shorter), kit.loader(), 1)::notices));
+    }
+
+    @Test
+    void untouchedFoldersGetNoPointsWhateverTheirLearnersAreCalled() throws IOException {
+        Path roster =
+                Files.writeString(folder.resolve("class.csv"), "Name\nZo\u00eb Wei\u00df\n\u738b\u82b3\nAda\nada\n");
+        Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
+        Path exam = folder.resolve("exam");
+        KitRun.of("hunt", exam, "--lab=versions", "--roster", roster, "--hidden-seed", seed)
+                .ending(0);
+
+        String said = KitRun.of(
+                        "hunt", exam, "--mark", exam.resolve("learners"), "--roster", roster, "--hidden-seed", seed)
+                .ending(0);
+
+        assertThat(said).contains("4 marks written", "4 are 0", "no notices");
+    }
+
+    @Test
+    void whoWasListedByNameKeepsTheBugOnMoodlesWorksheet() throws IOException {
+        Roster byName = roster("Name\nEmmy\nKurt\n");
+        Roster worksheet = roster("Identifier,Full name,Grade\nParticipant 7,Emmy,\nParticipant 8,Kurt,\n");
+        hunt("one").deal(byName, BUGS, ANY, 1);
+
+        assertThat(bugs("one", worksheet)).isEqualTo(bugs("one", byName));
     }
 
     @Test
     void aHuntRemembersItsLab() {
         Lab sets = Labs.of("sets");
-        new Hunt(folder, Optional.of(sets), KIT).deal(roster(1), Bug.all(KIT, sets), 1);
+        new Hunt(folder, Optional.of(sets), KIT).deal(roster(1), Bug.all(KIT, sets), ANY, 1);
 
         assertThat(new Hunt(folder, Optional.empty(), KIT).task().lab()).isEqualTo(sets);
         assertThat(folder.resolve("learners/learner0/HUNT.md"))
@@ -91,9 +141,9 @@ class HuntTest {
 
     @Test
     void theSecretDecidesWhoGetsWhich() {
-        hunt("one").deal(roster(3), BUGS, 1);
-        hunt("same").deal(roster(3), BUGS, 1);
-        hunt("other").deal(roster(3), BUGS, 2);
+        hunt("one").deal(roster(3), BUGS, ANY, 1);
+        hunt("same").deal(roster(3), BUGS, ANY, 1);
+        hunt("other").deal(roster(3), BUGS, ANY, 2);
 
         assertThat(bugs("one", roster(3))).isEqualTo(bugs("same", roster(3))).isNotEqualTo(bugs("other", roster(3)));
     }
@@ -102,7 +152,7 @@ class HuntTest {
     @Tag("weekly")
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");
-        hunt("hunt").deal(roster(5), List.of(bug), 1);
+        hunt("hunt").deal(roster(5), List.of(bug), ANY, 1);
         String mended = bug.rearranged(7).replace("LEFT, self.incarnation()", "LEFT, self.incarnation() + Next.STEP");
         handIn("learner0", mended, "node1.leave(); assertThat(node1.allMembers().get(0).incarnation()).isOne();");
         Files.writeString(
@@ -112,7 +162,10 @@ class HuntTest {
         Files.move(given, given.resolveSibling("mended.java"));
         Files.copy(hunt("hunt").learners().resolve("learner0").resolve(Swim.FILE), given);
         Files.writeString(folder.resolve("in/learner4.rar"), "Rar!");
-        handIn("learner1", bug.source(), "assertThat(1).isZero();");
+        handIn(
+                "learner1",
+                bug.source().replace("LEFT, self.incarnation()", "LEFT, self.incarnation() + 0"),
+                "assertThat(1).isZero();");
         handIn("learner2", Files.readString(KIT.solution(Swim.LAB).resolve(Swim.FILE)), "");
         Path roster = Files.writeString(
                 folder.resolve("roster.csv"), "Name\nlearner0\nlearner1\nlearner2\nlearner3\nlearner4");
