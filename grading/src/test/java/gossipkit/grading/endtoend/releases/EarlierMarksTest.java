@@ -6,6 +6,7 @@ import gossipkit.grading.cli.KitRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,7 @@ class EarlierMarksTest {
     private String regrade(String release, String platform) throws IOException {
         new Release(release).unpack("marks.zip", "", folder);
         Path results = folder.resolve(platform).resolve("results");
-        Path uploaded = Files.copy(results.resolve("gradebook.csv"), folder.resolve("uploaded.csv"));
+        Path uploaded = Files.write(folder.resolve("uploaded.csv"), rosterAfterUpload(results, platform));
 
         return KitRun.of(
                         "batch",
@@ -75,5 +76,16 @@ class EarlierMarksTest {
                         "--isolation=none",
                         "--jobs=1")
                 .ending(0);
+    }
+
+    /** The file of a release may have only the changed rows. The last learner's mark is the teacher's, and stays. */
+    private static List<String> rosterAfterUpload(Path results, String platform) throws IOException {
+        Path changed = results.resolve(platform).resolve("marks.csv");
+        if (Files.notExists(changed)) {
+            return Files.readAllLines(results.resolve("gradebook.csv"));
+        }
+        List<String> roster = Files.readAllLines(results.resolveSibling("roster.csv"));
+        return Stream.concat(Files.readAllLines(changed).stream(), Stream.of(roster.get(roster.size() - 1)))
+                .toList();
     }
 }
