@@ -214,11 +214,7 @@ public final class Gradebook {
         versions.countedFor(learner)
                 .filter(version -> version.time().isPresent())
                 .ifPresent(version -> factors.put(MarkFactor.COMMIT, version.label()));
-        return RecordedMark.of(
-                roster,
-                result,
-                factors,
-                only.map(inputs::of).orElse(Map.of()));
+        return RecordedMark.of(roster, result, factors, only.map(inputs::of).orElse(Map.of()));
     }
 
     private List<Problem> strangers() {

@@ -88,7 +88,12 @@ final class CourseOptions {
     }
 
     GradebookOptions.Opened open(
-            KitFolder kit, BatchOrder order, MarkingScheme.Work work, KeptOptions kept, Path folder, DownloadUnpacker unpacked) {
+            KitFolder kit,
+            BatchOrder order,
+            MarkingScheme.Work work,
+            KeptOptions kept,
+            Path folder,
+            DownloadUnpacker unpacked) {
         StarterCode starter = StarterCode.of(kit, order.lab());
         HandInReader reader = new HandInReader(order, starter, kept.flag("at-deadline", atDeadline), unpacked);
         return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));

@@ -117,7 +117,8 @@ class ClonesTest {
 
     @Test
     void theStarterInACopyOfATemplateIsNoWorkInTime() throws Exception {
-        Path starter = KitFolder.find().exercise(CourseLabs.of("versions", STRICT)).resolve("VersionedRegister.java");
+        Path starter =
+                KitFolder.find().exercise(CourseLabs.of("versions", STRICT)).resolve("VersionedRegister.java");
         write("ann/src/VersionedRegister.java", Files.readString(starter));
         commitAll("ann", EARLY);
         commit("ann", 90, LATE);

@@ -39,7 +39,8 @@ public final class StoredScores {
         KeptOptions kept =
                 given.terms(out, lab, Work.CODE, notice -> screen.append(notice).append('\n'));
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
-            GradebookOptions.Opened opened = given.open(KitFolder.find(), order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
+            GradebookOptions.Opened opened =
+                    given.open(KitFolder.find(), order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
             opened.keep();
             Consumer<List<Submission>> grader = commits -> commits.forEach(commit -> {
                 screen.append("graded: ").append(commit.name()).append('\n');
