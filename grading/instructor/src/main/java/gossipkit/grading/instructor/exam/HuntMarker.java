@@ -48,7 +48,7 @@ public record HuntMarker(
      */
     public Score mark(Submission submission, Bug bug) throws Ungradable {
         if (isUntouched(submission, bug)) {
-            return Score.of(Points.ZERO, "the files are as they were handed out");
+            return Score.of(Points.ZERO, "not shown; not mended").withStarter(true);
         }
         Optional<String> notShown = whyNotShown(submission, bug);
         Optional<String> notMended;
