@@ -4,6 +4,7 @@ import gossipkit.grading.report.marking.LearnerTerms;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The different versions of one clone, and which of them the course accepts.
@@ -13,6 +14,14 @@ import java.util.Optional;
  * @param daysAllowed how many late days the course accepts
  */
 public record CloneVersions(List<Version> all, Version newest, long daysAllowed) {
+
+    public CloneVersions withNewest(Version version) {
+        return new CloneVersions(Stream.concat(all.stream(), Stream.of(version)).toList(), version, daysAllowed);
+    }
+
+    public boolean hasLateVersion() {
+        return all.stream().anyMatch(version -> version.lateDays() > 0);
+    }
 
     /**
      * The late days that a version costs a learner; empty if it is not accepted. Days that the instructor has given

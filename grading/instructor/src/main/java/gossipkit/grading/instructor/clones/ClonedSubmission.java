@@ -33,6 +33,9 @@ public record ClonedSubmission(
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(submission))) {
             CloneVersions versions = new CommitChoice(this, git).versions();
             gradebook.versions().add(submission.name(), versions);
+            if (versions.hasLateVersion()) {
+                gradebook.handIns().requireReadableDueDate(submission.name(), due().lastMinute().orElseThrow());
+            }
             return versions.newest().code().named(submission.name());
         } catch (UnusableException e) {
             // The folder's files need no date if there is no deadline, or if the instructor has entered late days.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells whether the code of a commit may be a solution that the instructor has published. The signs are code from a
@@ -18,15 +19,24 @@ final class CodeOrigin {
     /** An extension does not change when a solution is published. */
     private final DueTime deadline;
 
-    private final boolean hasSharedLateCommit;
+    /** What the checked-out branch had at the deadline. A solution may be written early, and be merged later. */
+    private final Set<Commit> atDeadline;
+
+    private final boolean sharesLaterCommit;
 
     CodeOrigin(ClonedSubmission repository, GradableCommits commits) throws IOException {
         this.repository = repository;
         this.commits = commits;
         history = commits.history();
         deadline = repository.due().ofCourse();
-        hasSharedLateCommit = commits.git().ancestorsOf(List.of(commits.head())).stream()
-                .anyMatch(commit -> isLate(commit) && isSharedEdit(commit));
+        GitHistory git = commits.git();
+        List<Commit> last = List.of(commits.head());
+        while (!last.isEmpty() && isLate(last.get(0))) {
+            last = git.parentsOf(last.get(0)).stream().limit(1).toList();
+        }
+        atDeadline = git.ancestorsOf(last);
+        sharesLaterCommit = git.walk(List.of(commits.head()), atDeadline::contains).stream()
+                .anyMatch(commit -> !atDeadline.contains(commit) && isSharedEdit(commit));
     }
 
     /** Whether the code may be a solution, and too many clones have it to be the work of partners. */
@@ -35,12 +45,16 @@ final class CodeOrigin {
                 && repository.shared().countCheckoutsWith(history.originOf(commit)) >= HandoutCommits.CLONES_MIN;
     }
 
-    /** Whether the code is shared and late, and builds on no work from before the deadline, as that of partners does. */
+    /** Whether the code is shared, came after the deadline, and builds on no earlier work, as that of partners does. */
     boolean mayBeSolution(Commit commit) throws IOException {
-        if (!hasSharedLateCommit || !isLate(commit) || !hasLateCode(commit) || !hasSharedCode(commit)) {
+        if (!sharesLaterCommit || atDeadline.contains(commit) || !hasSharedCode(commit)) {
             return false;
         }
-        for (Commit inTime : commits.git().lastWhere(List.of(history.originOf(commit)), older -> !isLate(older))) {
+        Commit origin = history.originOf(commit);
+        if (atDeadline.contains(origin)) {
+            return false;
+        }
+        for (Commit inTime : commits.git().lastWhere(List.of(origin), atDeadline::contains)) {
             if (history.hasWork(inTime)) {
                 return false;
             }

@@ -26,6 +26,10 @@ final class CommitChoice {
     private final CodeHistory history;
     private final CodeOrigin origin;
     private final AcceptedCommits accepted;
+    private final CloneNotices notices;
+
+    /** The hash of the code in the working tree; empty if only commits count. */
+    private final Optional<String> codeInFolder;
 
     CommitChoice(ClonedSubmission repository, GitHistory git) throws IOException {
         this.repository = repository;
@@ -37,6 +41,10 @@ final class CommitChoice {
         GradableCommits commits = new GradableCommits(git, head, history, handout);
         origin = new CodeOrigin(repository, commits);
         accepted = new AcceptedCommits(commits, origin, due);
+        notices = new CloneNotices(repository, due, git, history, accepted);
+        codeInFolder = Optional.of(repository.submission())
+                .filter(clone -> !repository.atDeadline() && !CloneFolder.isBare(clone))
+                .map(repository.code()::hashOf);
     }
 
     CloneVersions versions() throws IOException {
@@ -45,42 +53,14 @@ final class CommitChoice {
             accepted.addLastOf(day);
         }
         Listed newest = accepted.addNewest();
-        Optional<String> inFolder = repository.atDeadline() || CloneFolder.isBare(repository.submission())
-                ? Optional.empty()
-                : Optional.of(repository.code().hashOf(repository.submission()));
-        boolean isEdited = inFolder.isPresent() && !inFolder.get().equals(history.codeOf(head));
-        CloneNotices notices = new CloneNotices(repository, due, git, history, accepted);
-
         Map<Listed, Version> versions = new LinkedHashMap<>();
         for (Listed listed : accepted.all()) {
-            versions.put(
-                    listed,
-                    versionOf(
-                            listed,
-                            inFolder.isPresent() && !isEdited && listed.commit().equals(head)));
+            versions.put(listed, versionOf(listed));
         }
         notices.checkAuthorship(origin, versions);
         notices.check(newest.commit(), late);
-        List<Version> all = new ArrayList<>(versions.values());
-        if (all.stream().anyMatch(version -> version.lateDays() > 0)) {
-            repository
-                    .gradebook()
-                    .handIns()
-                    .requireReadableDueDate(
-                            repository.submission().name(), due.lastMinute().orElseThrow());
-        }
-        if (!isEdited
-                || due.lastMinute().isPresent()
-                        && accepted.withCode(inFolder.get()).isPresent()) {
-            return new CloneVersions(all, versions.get(newest), repository.daysAllowed());
-        }
-        if (due.lastMinute().isEmpty()) {
-            all.clear();
-        } else {
-            notices.addUncommittedCode();
-        }
-        all.add(uncommittedVersion());
-        return new CloneVersions(all, all.get(all.size() - 1), repository.daysAllowed());
+        return withFolder(
+                new CloneVersions(List.copyOf(versions.values()), versions.get(newest), repository.daysAllowed()));
     }
 
     private List<Commit> lateCommits() throws IOException {
@@ -111,10 +91,9 @@ final class CommitChoice {
         return days;
     }
 
-    /** @param isInFolder whether the folder has the commit's files, which are then read from there */
-    private Version versionOf(Listed listed, boolean isInFolder) throws IOException {
+    private Version versionOf(Listed listed) throws IOException {
         Commit commit = listed.commit();
-        Submission code = isInFolder
+        Submission code = commit.equals(head) && codeInFolder.equals(Optional.of(history.codeOf(head)))
                 ? repository.submission().named(repository.nameOf(commit.id().name()))
                 : repository.snapshot(commit);
         return new Version(
@@ -129,7 +108,21 @@ final class CommitChoice {
     }
 
     /** A folder that a learner has sent, or that the instructor has edited, may have code that no commit has. */
-    private Version uncommittedVersion() {
+    private CloneVersions withFolder(CloneVersions committed) throws IOException {
+        if (codeInFolder.isEmpty() || codeInFolder.get().equals(history.codeOf(head))) {
+            return committed;
+        }
+        if (due.lastMinute().isEmpty()) {
+            return new CloneVersions(List.of(folderVersion()), folderVersion(), 0);
+        }
+        if (accepted.withCode(codeInFolder.get()).isPresent()) {
+            return committed;
+        }
+        notices.addUncommittedCode();
+        return committed.withNewest(folderVersion());
+    }
+
+    private Version folderVersion() {
         return new Version(
                 repository.submission().named(repository.nameOf("folder")),
                 "the code in the folder, which is not committed",

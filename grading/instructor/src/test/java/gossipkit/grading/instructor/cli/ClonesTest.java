@@ -765,6 +765,24 @@ class ClonesTest {
     }
 
     @Test
+    void anAnswerThatWasWrittenEarlyAndMergedLateEarnsNothing() throws Exception {
+        List<String> names = List.of("ann", "bob", "cy", "dag", "eve");
+        handOut(names.toArray(String[]::new));
+        commit("ann", 60, IN_TIME);
+        git("../handout", EARLY, "checkout", "-b", "solution");
+        commit("../handout", 50, EARLY);
+        commit("../handout", 100, EARLY);
+        git("../handout", LATER, "checkout", "-");
+        git("../handout", LATER, "merge", "--no-ff", "--no-edit", "solution");
+        for (String name : names) {
+            git(name, LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
+        }
+
+        assertThat(mark(STRICT)).contains("no notices");
+        assertThat(marks()).containsExactly("60.0", "10.0", "10.0", "10.0", "10.0");
+    }
+
+    @Test
     void enteredDaysAcceptLateWorkAtTheDeadline() throws Exception {
         for (String name : List.of("ann", "bob")) {
             commit(name, 60, IN_TIME);
