@@ -8,9 +8,14 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +82,8 @@ class OldCourseTest {
     }
 
     @Test
-    void clonesOfTheLatestReleaseKeepTheirMarks() throws Exception {
-        clonesGetTheSameMarksByTheLatePolicy(Release.latest());
+    void clonesOfTheLatestReleaseLoseNoPoint() throws Exception {
+        clonesGetTheBetterOfTheirPunctualAndTheirLateMark(Release.latest());
     }
 
     @ParameterizedTest
@@ -307,35 +312,51 @@ class OldCourseTest {
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_COURSE)
     @Tag("weekly")
-    void clonesGetTheSameMarksByTheLatePolicy(Release release) throws Exception {
-        unpack(release, "clones.zip");
+    void clonesGetTheBetterOfTheirPunctualAndTheirLateMark(Release release) throws Exception {
+        unpackClones(release);
+        Map<String, String> best = marksIn(recorded.resolve("late"));
+        marksIn(recorded.resolve("at-deadline"))
+                .forEach((learner, mark) -> best.merge(
+                        learner, mark, BinaryOperator.maxBy(Comparator.comparing(one -> new BigDecimal("0" + one)))));
 
-        assertSameMarksOfClones("late");
+        assertThat(regradeClones("late")).containsPattern("Dee Lane: no mark -> .*the best accepted commit counts");
+
+        assertThat(marksIn(folder.resolve("late"))).isEqualTo(best);
     }
 
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_COURSE)
     @Tag("weekly")
-    void clonesGetTheSameMarksAtTheDeadline(Release release) throws Exception {
+    void clonesGetTheSameMarksAtTheDeadlineExceptWithinTheGrace(Release release) throws Exception {
+        unpackClones(release);
+        Map<String, String> expected = marksIn(recorded.resolve("at-deadline"));
+        expected.put("Cy Young", "100.0");
+
+        assertThat(regradeClones("at-deadline")).containsPattern("Cy Young: .*the best accepted commit counts");
+
+        assertThat(marksIn(folder.resolve("at-deadline"))).isEqualTo(expected);
+    }
+
+    private void unpackClones(Release release) throws IOException {
         unpack(release, "clones.zip");
         if (release.equals(new Release("1.5.0"))) {
             // A corrected result: three learners pass the dropped check, so they keep 2 of that task's 3 checks.
-            for (String table : List.of("at-deadline/final.csv", "at-deadline/gradebook.csv")) {
-                Path file = recorded.resolve(table);
-                Files.writeString(file, Files.readString(file).replace("75.0", "83.3"));
-            }
+            Path table = recorded.resolve("at-deadline/final.csv");
+            Files.writeString(table, Files.readString(table).replace("75.0", "83.3"));
         }
-
-        assertSameMarksOfClones("at-deadline");
     }
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
-    private void assertSameMarksOfClones(String results) throws Exception {
-        assertThat(instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL))
-                .contains("come from another version");
+    private String regradeClones(String results) throws Exception {
+        String screen = instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL);
+        assertThat(screen).contains("come from another version");
+        return screen;
+    }
 
-        assertSameColumns(results + "/final.csv", 5);
-        assertSameColumns(results + "/gradebook.csv", 3);
+    private static Map<String, String> marksIn(Path results) throws IOException {
+        return columns(results.resolve("final.csv"), 4).stream()
+                .skip(1)
+                .collect(Collectors.toMap(row -> row.get(0), row -> row.get(3)));
     }
 
     /** Deletes the release's files first, so that they cannot pass for this kit's. */
