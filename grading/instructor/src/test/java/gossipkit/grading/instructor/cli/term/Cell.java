@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli.term;
 
+import gossipkit.grading.instructor.cli.term.Term.Student;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,22 +19,34 @@ record Cell(String option, String column, int value) {
             new Cell("adjust", "until", 72),
             new Cell("late", "days", 2));
 
-    static Optional<Integer> first(String column, List<Cell> cells) {
-        return cells.stream()
-                .filter(cell -> cell.column.equals(column))
-                .map(Cell::value)
-                .findFirst();
+    /** Tells the model what this cell says. Of two that disagree, the one in --adjust or the earlier one counts. */
+    void applyTo(Student student, MarkModel model) {
+        switch (column) {
+            case "points" -> student.corrections.add(value);
+            case "mark" -> student.mark = student.mark.or(() -> Optional.of(value));
+            case "until" ->
+                student.extension = Optional.of(model.course().deadline().plusHours(value));
+            default -> {
+                if (option.equals("adjust") || value > 0 || model.acceptsLateCommits()) {
+                    student.days = student.days.or(() -> Optional.of(value));
+                }
+            }
+        }
+    }
+
+    boolean isLateDays() {
+        return column.equals("days") && value > 0;
     }
 
     String header() {
         return option.equals("late") ? "name,days" : "name,days,until,points,mark,reason";
     }
 
-    String row(String name, Term term) {
+    String row(String name, Course course) {
         return name
                 + switch (column) {
                     case "days" -> "," + value;
-                    case "until" -> ",," + Term.format(term.deadline.plusHours(value), "yyyy-MM-dd HH:mm");
+                    case "until" -> ",," + Term.format(course.deadline().plusHours(value), "yyyy-MM-dd HH:mm");
                     case "points" -> ",,," + value + ",,style";
                     default -> ",,,," + value + ",oral exam";
                 };

@@ -3,6 +3,8 @@ package gossipkit.grading.instructor.cli.term;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
+import gossipkit.grading.instructor.cli.term.Term.Rival;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -18,7 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.eclipse.jgit.api.Git;
@@ -34,8 +39,16 @@ import org.eclipse.jgit.lib.TreeFormatter;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 
-/** Real repositories. Each upload arrives by a random workflow, none of which may change its mark. */
+/**
+ * Real repositories. Each upload arrives by a random workflow, and everybody pulls the teacher's solution. Only a partner's
+ * rival change may affect a mark.
+ */
 final class GitSite implements Site {
+
+    /** The scores of the teacher's solution and of a partner's discarded changes, which no upload has. */
+    private static final int SOLUTION = 99;
+
+    private static final List<Integer> RIVALS = List.of(41, 71, 91, 61, 98, 81, 51);
 
     private record Commit(ObjectId id, String source) {}
 
@@ -45,38 +58,81 @@ final class GitSite implements Site {
     /** By team: the handout's commit, and then the head after each upload. */
     private final Map<Integer, List<Commit>> heads = new HashMap<>();
 
+    /** By team: the scores of the code that a rebase has given a later date. */
+    private final Map<Integer, Set<Integer>> rebased = new HashMap<>();
+
+    /** A repository from a template begins with a commit of the teacher, and not with that of the kit. */
+    private final boolean fromTemplate;
+
+    private boolean solutionIsPulled;
+
     GitSite(long seed, String... flags) {
         this.flags = List.of(flags);
         this.random = new SplittableRandom(seed);
+        this.fromTemplate = seed % 2 == 1;
     }
 
     @Override
     public void download(Term term, Path folder) throws IOException {
         for (Team team : term.teams) {
-            Path clone = folder.resolve("ds-versions-"
-                    + (team.name().isEmpty() ? team.members().get(0).login() : team.name()));
+            Path clone = folder.resolve(cloneOf(team));
             List<Commit> line = heads.computeIfAbsent(team.number(), first -> new ArrayList<>());
             try (Repository repository = new FileRepositoryBuilder()
                             .setWorkTree(clone.toFile())
                             .build();
                     ObjectInserter objects = repository.newObjectInserter()) {
-                Committer git = new Committer(objects, term.zone, "Team " + team.number());
+                Committer git = new Committer(objects, term.course.zone(), "Team " + team.number());
+                Committer teacher = new Committer(objects, term.course.zone(), "Teacher");
                 if (line.isEmpty()) {
                     repository.create();
-                    line.add(git.commit(StoredScores.source(0), term.deadline.minusDays(30)));
+                    Upload handout = new Upload(term.course.deadline().minusDays(30), Upload.STARTER, "");
+                    PersonIdent author = fromTemplate ? teacher.person(handout.time()) : LearnerClone.KIT;
+                    line.add(teacher.commit(handout.source(), author, author));
                 }
                 if (line.size() == team.uploads().size()) {
                     line.add(pull(
-                            git,
-                            push(git, line.get(line.size() - 1), team.last()),
-                            line,
-                            team.last().time()));
+                            git, push(git, last(line), team), line, team.last().time()));
+                }
+                if (term.publication.isPresent() && !solutionIsPulled) {
+                    Commit solution =
+                            teacher.commit(StoredScores.source(SOLUTION), term.publication.get(), line.get(0));
+                    boolean keepsOwnCode = team.last().score() != Upload.STARTER && random.nextBoolean();
+                    String source = (keepsOwnCode ? last(line) : solution).source;
+                    LocalDateTime time = term.publication.get().plusMinutes(30);
+                    line.set(line.size() - 1, git.commit(source, time, last(line), solution));
                 }
             }
-            OutputFolder.writeFile(
-                    clone.resolve(".git/HEAD"), line.get(line.size() - 1).id.name() + "\n");
-            OutputFolder.writeFile(clone.resolve(FILE), team.last().source());
+            OutputFolder.writeFile(clone.resolve(".git/HEAD"), last(line).id.name() + "\n");
+            OutputFolder.writeFile(clone.resolve(FILE), last(line).source);
         }
+        solutionIsPulled = term.publication.isPresent();
+    }
+
+    private static String cloneOf(Team team) {
+        return "ds-versions-" + (team.name().isEmpty() ? team.members().get(0).login() : team.name());
+    }
+
+    private static Commit last(List<Commit> line) {
+        return line.get(line.size() - 1);
+    }
+
+    Set<Integer> rebasedScores(Team team) {
+        return rebased.getOrDefault(team.number(), Set.of());
+    }
+
+    /** The scores of the team's commits that a batch has graded beside the one in the report. */
+    static List<Integer> gradedScores(Team team, Path folder, String screen) throws IOException {
+        String prefix = "graded: " + cloneOf(team) + "/";
+        List<Integer> scores = new ArrayList<>();
+        try (Git git = Git.open(folder.resolve(cloneOf(team)).toFile())) {
+            for (String line :
+                    screen.lines().filter(one -> one.startsWith(prefix)).toList()) {
+                ObjectId file = git.getRepository().resolve(line.substring(prefix.length()) + ":" + FILE);
+                String code = new String(git.getRepository().open(file).getBytes(), StandardCharsets.UTF_8);
+                scores.add(code.contains("TODO") ? Upload.STARTER : Integer.parseInt(code.replaceAll("\\D", "")));
+            }
+        }
+        return scores;
     }
 
     /** What {@code handout --update} does in each repository from a template: it continues the first commit, and merges. */
@@ -106,19 +162,30 @@ final class GitSite implements Site {
         return objects.insert(commit);
     }
 
-    private Commit push(Committer git, Commit head, Upload upload) throws IOException {
+    private Commit push(Committer git, Commit head, Team team) throws IOException {
+        Upload upload = team.last();
         String source = upload.source();
         LocalDateTime time = upload.time();
         LocalDateTime later = time.plusHours(9);
         Commit work = git.commit(source, time, head);
-        boolean isNew = !head.source.startsWith(StoredScores.source(upload.score()));
+        boolean isNew = !head.source.startsWith(new Upload(time, upload.score(), "").source());
         return switch (random.nextInt(5)) {
             // A pull request that is merged later.
             case 0 -> git.commit(source, later, head, work);
             // A rebase keeps the author's date.
-            case 1 -> git.commit(source, time.minusHours(20), time, head);
+            case 1 -> {
+                rebased.computeIfAbsent(team.number(), first -> new TreeSet<>()).add(upload.score());
+                yield git.commit(source, time.minusHours(20), time, head);
+            }
             // A partner's rival change, which the merge discards.
-            case 2 -> isNew ? git.commit(source, later, work, git.commit(StoredScores.source(1), time, head)) : work;
+            case 2 -> {
+                if (!isNew) {
+                    yield work;
+                }
+                Upload rival = new Upload(time, RIVALS.get(team.rivals().size()), "");
+                team.rivals().add(new Rival(rival, later));
+                yield git.commit(source, later, work, git.commit(rival.source(), time, head));
+            }
             // A tutor's feedback in another file.
             case 3 -> git.commit(source, later, work);
             default -> work;
@@ -143,6 +210,11 @@ final class GitSite implements Site {
         }
 
         Commit commit(String source, LocalDateTime written, LocalDateTime time, Commit... parents) throws IOException {
+            return commit(source, person(written), person(time), parents);
+        }
+
+        Commit commit(String source, PersonIdent writer, PersonIdent committer, Commit... parents) throws IOException {
+            Instant time = committer.getWhenAsInstant();
             TreeFormatter tree = new TreeFormatter();
             tree.append(
                     "NextLab.java", FileMode.REGULAR_FILE, blob("class NextLab { String time = \"" + time + "\"; }"));
@@ -150,8 +222,8 @@ final class GitSite implements Site {
             CommitBuilder commit = new CommitBuilder();
             commit.setTreeId(objects.insert(tree));
             commit.setParentIds(Stream.of(parents).map(Commit::id).distinct().toList());
-            commit.setAuthor(person(written));
-            commit.setCommitter(person(time));
+            commit.setAuthor(writer);
+            commit.setCommitter(committer);
             return new Commit(objects.insert(commit), source);
         }
 
@@ -179,6 +251,11 @@ final class GitSite implements Site {
     @Override
     public Optional<LocalDateTime> until(Term term, Student student) {
         return student.extension;
+    }
+
+    @Override
+    public Evidence evidence() {
+        return Evidence.COMMITS;
     }
 
     @Override

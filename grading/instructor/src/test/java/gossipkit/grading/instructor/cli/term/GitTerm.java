@@ -8,6 +8,12 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.Course.Late;
+import gossipkit.grading.instructor.cli.term.LearnerClone.Works;
+import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
+import gossipkit.grading.instructor.cli.term.MarkModel.Mark;
+import gossipkit.grading.instructor.cli.term.Term.Student;
+import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,14 +35,10 @@ final class GitTerm {
     static final int GRACE_MINUTES = 15;
     private static final int PER_DAY = 10;
 
-    /** A learner's row of final.csv, and whether the screen names them. */
-    record Outcome(String score, String mark, String remark, boolean onScreen) {
+    /** A learner's row of final.csv, whether the screen names them, and whether a second commit was graded. */
+    record Outcome(String score, String mark, String remark, boolean onScreen, boolean gradedTwice) {
         boolean isListed() {
             return mark.isEmpty() || remark.contains("check: ");
-        }
-
-        boolean reaches(String other) {
-            return !mark.isEmpty() && Double.parseDouble(mark) >= Double.parseDouble(other);
         }
 
         /** A notice about something else, such as an unused cell, would not lead the teacher to the work. */
@@ -45,11 +47,14 @@ final class GitTerm {
         }
     }
 
-    private final String settings;
-    private final Map<Story, List<Upload>> works = new EnumMap<>(Story.class);
-    private final Term term;
+    final Course course;
+
+    /** When the teacher commits to the handout. */
+    final LocalDateTime publication;
+
+    private final Map<Story, Works> works = new EnumMap<>(Story.class);
+    private final MarkModel model;
     private final Path folder;
-    private final boolean atDeadline;
     private final Lab lab;
 
     GitTerm(long seed, boolean atDeadline, List<Story> stories, Path folder) throws IOException {
@@ -58,12 +63,13 @@ final class GitTerm {
 
     GitTerm(long seed, RandomGenerator naming, boolean atDeadline, List<Story> stories, Path folder)
             throws IOException {
-        this.term = new Term(seed);
         this.folder = folder;
-        this.atDeadline = atDeadline;
-        settings = "deadline: '%s %s', late: {grace: %dm, perDay: %d}"
-                .formatted(Term.format(term.deadline, "yyyy-MM-dd HH:mm"), term.zone, GRACE_MINUTES, PER_DAY);
-        lab = CourseLabs.of("versions", settings);
+        Course generated = Course.generate(seed);
+        Late late = new Late(GRACE_MINUTES, PER_DAY, false, Optional.empty());
+        course = new Course(generated.deadline(), generated.zone(), Optional.of(late), 70, Optional.empty(), 0);
+        publication = course.deadline().plusHours(seed % 2 == 0 ? 168 : 2);
+        model = new MarkModel(course, Evidence.COMMITS, atDeadline ? List.of("--at-deadline") : List.of());
+        lab = CourseLabs.of("versions", course.settings());
         for (Story story : stories) {
             // Odd seeds have RepoBee's layout.
             String clone = seed % 2 == 0 ? "ds-versions-" + story.login : story.login + "/" + story.login + "-versions";
@@ -75,7 +81,7 @@ final class GitTerm {
                     LearnerClone.write(
                             story,
                             folder.resolve("in/" + clone),
-                            term,
+                            this,
                             random,
                             () -> names.get(naming.nextInt(names.size()))));
         }
@@ -86,9 +92,9 @@ final class GitTerm {
         cells.forEach(cell -> tables.put(cell.option(), cell.header()));
         for (Story story : works.keySet()) {
             tables.merge("roster", "\n" + story.learner + "," + story.login, String::concat);
-            cells.forEach(cell -> tables.merge(cell.option(), "\n" + cell.row(story.login, term), String::concat));
+            cells.forEach(cell -> tables.merge(cell.option(), "\n" + cell.row(story.login, course), String::concat));
         }
-        List<String> options = new ArrayList<>(atDeadline ? List.of("--at-deadline") : List.of());
+        List<String> options = new ArrayList<>(model.flags());
         for (String option : tables.keySet()) {
             options.add("--" + option + "=" + Files.writeString(folder.resolve(option + ".csv"), tables.get(option)));
         }
@@ -104,7 +110,11 @@ final class GitTerm {
         Map<Story, Outcome> outcomes = new EnumMap<>(Story.class);
         for (Story story : works.keySet()) {
             List<String> row = rows.get(story.learner);
-            outcomes.put(story, new Outcome(row.get(1), row.get(2), row.get(3), screen.contains(story.learner)));
+            boolean gradedTwice =
+                    screen.lines().anyMatch(line -> line.startsWith("graded: ") && line.contains(story.login));
+            outcomes.put(
+                    story,
+                    new Outcome(row.get(1), row.get(2), row.get(3), screen.contains(story.learner), gradedTwice));
         }
         return outcomes;
     }
@@ -112,7 +122,7 @@ final class GitTerm {
     /** The whole command, which also writes the cohort report. It really grades, so all the code scores 0. */
     Listings command(List<Cell> cells) throws IOException {
         Path out = Files.createTempDirectory(folder, "out");
-        OutputFolder.writeFile(folder.resolve("course/course.yaml"), "labs: {versions: {" + settings + "}}");
+        OutputFolder.writeFile(folder.resolve("course/course.yaml"), "labs: {versions: {" + course.settings() + "}}");
         List<String> arguments =
                 new ArrayList<>(List.of("batch", folder.resolve("in").toString(), "--out=" + out, "--lab=versions"));
         arguments.addAll(
@@ -128,33 +138,42 @@ final class GitTerm {
 
     /** The scores of the learner's own versions, of the starter, and of nothing. */
     List<String> ownScores(Story story) {
-        List<String> scores = new ArrayList<>(List.of("", "0.0"));
-        works.get(story).forEach(work -> scores.add(work.score() + ".0"));
+        List<String> scores = new ArrayList<>(List.of(""));
+        works.get(story).onAnyBranch().forEach(work -> scores.add(work.score() + ".0"));
         return scores;
     }
 
-    /** The mark for the latest punctual work on any branch, if there is such work. Typed days accept late work. */
-    Optional<String> markBeyondDoubt(Story story, List<Cell> cells) {
-        Optional<Integer> days = Cell.first("days", cells);
-        int hours = cells.stream()
-                .filter(cell -> cell.column().equals("until"))
-                .mapToInt(Cell::value)
-                .max()
-                .orElse(0);
-        int points = cells.stream()
-                .filter(cell -> cell.column().equals("points"))
-                .mapToInt(Cell::value)
-                .sum();
-        LocalDateTime end = term.deadline.plusHours(hours).plusMinutes(GRACE_MINUTES + 1);
-        return Cell.first("mark", cells)
-                .or(() -> works.get(story).stream()
-                        .filter(work -> days.isPresent() || work.time().isBefore(end))
-                        .reduce((earlier, later) -> later)
-                        .map(work -> work.score() - PER_DAY * days.orElse(0) + points))
-                .map(mark -> mark + ".0");
+    /** The mark for the history that is checked out, or an empty text if there is none. */
+    String mark(Story story, List<Cell> cells) {
+        return markOf(story, works.get(story).checkedOut(), cells)
+                .map(Mark::points)
+                .orElse("");
+    }
+
+    /**
+     * Whether the learner would gain if all branches counted, with the dates from before a squash. Late days that the
+     * teacher has typed are about the newest code.
+     */
+    boolean otherWorkGains(Story story, List<Cell> cells) {
+        List<Upload> all = works.get(story).onAnyBranch();
+        List<Upload> other = cells.stream().anyMatch(Cell::isLateDays) ? List.of(all.get(all.size() - 1)) : all;
+        return markOf(story, other, cells).map(Mark::tenths).orElse(-1)
+                > markOf(story, works.get(story).checkedOut(), cells)
+                        .map(Mark::tenths)
+                        .orElse(-1);
+    }
+
+    private Optional<Mark> markOf(Story story, List<Upload> commits, List<Cell> cells) {
+        Student student = new Student(
+                "",
+                0,
+                new Team("", 0, new ArrayList<>(), commits, works.get(story).rivals()));
+        student.team.members().add(student);
+        cells.forEach(cell -> cell.applyTo(student, model));
+        return model.of(student).mark();
     }
 
     String describe(Story story, List<Cell> cells) {
-        return "%s with %s, deadline %s, %s".formatted(story, cells, term.deadline, works.get(story));
+        return "%s with %s, deadline %s, %s".formatted(story, cells, course.deadline(), works.get(story));
     }
 }

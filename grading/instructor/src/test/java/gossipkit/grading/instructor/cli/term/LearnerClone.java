@@ -2,16 +2,17 @@ package gossipkit.grading.instructor.cli.term;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.Term.Rival;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,13 +38,21 @@ final class LearnerClone {
     static final String LOCAL_BRANCH = "refs/heads/solution";
     static final String FETCHED = "refs/remotes/origin/main";
     private static final String MAIN = "refs/heads/main";
-    private static final String CODE = "exercise/src/main/java/gossipkit/exercise/versions/" + Site.FILE;
 
     /** Released handouts have this author and date in every commit of the kit. */
     static final PersonIdent KIT = new PersonIdent(
             "Gossip Kit", "gossip-kit@example.invalid", Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
 
-    record Commit(ObjectId id, Map<String, String> files) {
+    /** The starter and the learner's own versions of the code, oldest first. */
+    record Works(List<Upload> checkedOut, List<Upload> onAnyBranch, List<Rival> rivals) {}
+
+    /** @param history the versions of the code in this commit and its ancestors, without the teacher's answer */
+    record Commit(ObjectId id, Map<String, String> files, List<Upload> history) {
+        Commit adding(Upload work) {
+            return new Commit(
+                    id, files, Stream.concat(history.stream(), Stream.of(work)).toList());
+        }
+
         Map<String, String> with(String path, String text) {
             Map<String, String> changed = new TreeMap<>(files);
             changed.put(path, text);
@@ -52,36 +61,41 @@ final class LearnerClone {
     }
 
     private final List<Upload> works = new ArrayList<>();
+    private final List<Rival> rivals = new ArrayList<>();
     private final List<Integer> unusedScores = new ArrayList<>(List.of(60, 70, 80));
     private final Map<String, Commit> refs = new TreeMap<>();
     private final ObjectInserter objects;
-    private final Term term;
+    private final Course course;
+    private final LocalDateTime publication;
     private final RandomGenerator random;
     private final Story story;
     private final Supplier<String> names;
     private final Commit handout;
 
-    private LearnerClone(Story story, ObjectInserter objects, Term term, RandomGenerator random, Supplier<String> names)
-            throws IOException {
+    private LearnerClone(
+            Story story, ObjectInserter objects, GitTerm term, RandomGenerator random, Supplier<String> names) {
         this.objects = objects;
-        this.term = term;
+        this.course = term.course;
+        this.publication = term.publication;
         this.random = random;
         this.story = story;
         this.names = names;
-        String starter = Files.readString(Path.of("../..", CODE));
-        handout = commit(KIT, "The exercise, as it was handed out", Map.of(CODE, starter));
+        Upload starter = new Upload(deadline().minusDays(30), Upload.STARTER, "");
+        works.add(starter);
+        handout = commit(KIT, "The exercise, as it was handed out", Map.of(Site.PATH, starter.source()))
+                .adding(starter);
     }
 
-    /** Returns the learner's own versions of the code, on all branches, oldest first. */
-    static List<Upload> write(Story story, Path folder, Term term, RandomGenerator random, Supplier<String> names)
+    static Works write(Story story, Path folder, GitTerm term, RandomGenerator random, Supplier<String> names)
             throws IOException {
         try (Repository repository =
                         new FileRepositoryBuilder().setWorkTree(folder.toFile()).build();
                 ObjectInserter objects = repository.newObjectInserter()) {
             repository.create();
             LearnerClone clone = new LearnerClone(story, objects, term, random, names);
-            clone.checkOut(story.script.apply(clone), folder);
-            return clone.works;
+            Commit head = story.script.apply(clone);
+            clone.checkOut(head, folder);
+            return new Works(head.history, clone.works, clone.rivals);
         }
     }
 
@@ -108,7 +122,7 @@ final class LearnerClone {
     }
 
     LocalDateTime deadline() {
-        return term.deadline;
+        return course.deadline();
     }
 
     LocalDateTime lateTime() {
@@ -131,7 +145,8 @@ final class LearnerClone {
     Commit work(Commit parent, LocalDateTime time) {
         Upload work = new Upload(time, unusedScores.remove(random.nextInt(unusedScores.size())), "");
         works.add(work);
-        return commit(person(names.get(), time), "Work on " + story, parent.with(CODE, work.source()), parent);
+        return commit(person(names.get(), time), "Work on " + story, parent.with(Site.PATH, work.source()), parent)
+                .adding(work);
     }
 
     /** Returns a draft whose punctual successor is only on that ref. */
@@ -157,10 +172,20 @@ final class LearnerClone {
         return commit(person(names.get(), time), "Merge", branch.files, main, branch);
     }
 
+    /** Punctual work on main and later punctual work on a branch, which a late merge prefers. */
+    Commit mergeRivals(Commit base) {
+        Commit main = work(base, deadline().minusDays(2));
+        Rival rival = new Rival(works.get(works.size() - 1), lateTime());
+        rivals.add(rival);
+        Commit branch = push(BRANCH, punctual(base));
+        return commit(person(names.get(), rival.merged()), "Merge", branch.files, main, branch);
+    }
+
     /** Punctual work on a branch, which reaches main at that time in a commit with one parent. */
     Commit squash(Commit main, LocalDateTime time) {
         Commit branch = push(BRANCH, work(main, deadline().minusHours(any(0, 30))));
-        return commit(person(names.get(), time), "Squashed", branch.files, main);
+        return commit(person(names.get(), time), "Squashed", branch.files, main)
+                .adding(new Upload(time, works.get(works.size() - 1).score(), ""));
     }
 
     /** A teacher's commit, and then the merge of {@code handout --update}, which is dated before that parent. */
@@ -168,8 +193,7 @@ final class LearnerClone {
         Map<String, String> files = publishesAnswer
                 ? handout.with("answers/" + Site.FILE, StoredScores.source(100))
                 : handout.with("NEWS.md", "The next lab is out.");
-        Commit teacher =
-                commit(person("Teacher", deadline().plusHours(term.percent ? 2 : 168)), "Publish", files, handout);
+        Commit teacher = commit(person("Teacher", publication), "Publish", files, handout);
         return updateAfter(teacher);
     }
 
@@ -193,7 +217,12 @@ final class LearnerClone {
             commit.setAuthor(person);
             commit.setCommitter(person);
             commit.setMessage(message + "\n");
-            return new Commit(objects.insert(commit), files);
+            List<Upload> history = Stream.of(parents)
+                    .flatMap(parent -> parent.history.stream())
+                    .distinct()
+                    .sorted(Comparator.comparing(Upload::time))
+                    .toList();
+            return new Commit(objects.insert(commit), files, history);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -214,7 +243,7 @@ final class LearnerClone {
 
     private PersonIdent person(String name, LocalDateTime time) {
         return new PersonIdent(
-                name, name + "@uni.example", time.atZone(term.zone).toInstant(), ZoneOffset.ofHours(-8));
+                name, name + "@uni.example", time.atZone(course.zone()).toInstant(), ZoneOffset.ofHours(-8));
     }
 
     private int any(int... choices) {

@@ -37,6 +37,14 @@ record Listings(String screen, Path out) {
                 .toList();
     }
 
+    /** Those with a notice that asks the teacher to check something. */
+    List<String> doubted() {
+        return Table.cellsOf(out.resolve("final.csv"), "learner", "remark").stream()
+                .filter(row -> row.get(1).contains("check: "))
+                .map(row -> row.get(0))
+                .toList();
+    }
+
     void assertAllAgreeWithClassJson() throws IOException {
         List<String> all = new ArrayList<>();
         List<String> shown = new ArrayList<>();

@@ -1,86 +1,194 @@
 package gossipkit.grading.instructor.cli.term;
 
+import gossipkit.grading.instructor.cli.term.Course.Late;
+import gossipkit.grading.instructor.cli.term.Term.Rival;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** The rules of GRADEBOOKS.md and SUBMISSIONS.md. It knows no platform, and uses no code of the kit. */
-record MarkModel(Term term, boolean atDeadline) {
+/**
+ * The rules of GRADEBOOKS.md and SUBMISSIONS.md. It knows no platform, and uses no code of the kit.
+ *
+ * @param flags the options of the batch that have no value
+ */
+record MarkModel(Course course, Evidence evidence, List<String> flags) {
 
-    private static final int PASS_TENTHS = 700;
+    /** What a late day costs in a course without a late policy. */
+    private static final Late DEFAULT_COST = new Late(0, 10, false, Optional.empty());
 
-    /** @param result the mark and the pass, as final.csv has them */
-    record Expected(String result, int score, int lateDays, boolean setByHand) {}
+    /** What a site tells about lateness. */
+    enum Evidence {
+        COMMITS,
+        TIMES,
+        LATE_FLAGS,
+        NONE
+    }
+
+    /** Code that can count for a learner, and the days that it costs. */
+    record Version(int score, int lateDays) {
+        boolean keepsGuarantees() {
+            return score % 10 != 5;
+        }
+    }
+
+    record Mark(int tenths, boolean passed) {
+        String points() {
+            return tenths / 10 + "." + tenths % 10;
+        }
+    }
+
+    /** @param version what counts, unless nothing does or the rules leave a tie */
+    record Expected(Optional<Mark> mark, Optional<Version> version, boolean setByHand) {
+        /** The mark and the pass, as final.csv has them. */
+        String result() {
+            return mark.map(one -> one.points() + " " + one.passed).orElse("");
+        }
+    }
 
     Expected of(Student student) {
-        int score = counted(student.team).score();
-        int days = student.excused ? 0 : lateDays(student.team);
-        return new Expected(result(student, score, days), score, days, student.mark.isPresent());
+        List<Version> accepted = accepted(student);
+        List<Version> best = accepted.stream()
+                .filter(one -> accepted.stream().noneMatch(other -> beats(student, other, one)))
+                .distinct()
+                .toList();
+        Optional<Mark> mark = student.mark
+                .map(set -> new Mark(10 * set, set >= course.passMark()))
+                .or(() -> best.stream().findAny().map(version -> mark(student, version)));
+        return new Expected(mark, best.stream().findAny().filter(any -> best.size() == 1), student.mark.isPresent());
+    }
+
+    /** The accepted versions that would beat all those with fewer late days, if their code were perfect. */
+    List<Version> contenders(Student student) {
+        List<Version> accepted = accepted(student);
+        return accepted.stream()
+                .filter(one -> accepted.stream()
+                        .filter(other -> other.lateDays < one.lateDays)
+                        .allMatch(other -> beats(student, new Version(100, one.lateDays), other)))
+                .toList();
+    }
+
+    private boolean beats(Student student, Version one, Version other) {
+        Comparator<Mark> byMark = Comparator.comparing(Mark::tenths).thenComparing(Mark::passed);
+        int order = byMark.compare(mark(student, one), mark(student, other));
+        return order > 0 || order == 0 && one.lateDays < other.lateDays;
+    }
+
+    /** Work that passes is not limited, even if it owes the pass to another part or to the teacher's points. */
+    private Mark mark(Student student, Version version) {
+        int passMark = course.passMark();
+        Mark unlimited = mark(student, version, 100);
+        boolean passes = unlimited.passed || version.keepsGuarantees() && version.score >= passMark;
+        int limit = course.maxIfNotPassed().orElse(passMark == 0 ? 100 : passMark - 1);
+        return passes ? unlimited : mark(student, version, limit);
+    }
+
+    /** In this order: the checks' score, the limit, the parts, lateness, adjustments. */
+    private Mark mark(Student student, Version version, int limit) {
+        int code = Math.min(version.score, limit);
+        int earned = code * (100 - course.essayWorth()) / 10 + 10 * student.essay;
+        int cost = version.lateDays * late().perDay();
+        int penalty = late().percent() ? (earned * Math.min(100, cost) + 50) / 100 : 10 * cost;
+        int corrections = 10 * student.corrections.stream().reduce(0, Integer::sum);
+        int tenths = Math.max(0, Math.min(1_000, earned - penalty + corrections));
+        return new Mark(tenths, version.keepsGuarantees() && tenths >= 10 * course.passMark());
+    }
+
+    private List<Version> accepted(Student student) {
+        List<Version> versions = (evidence == Evidence.COMMITS ? commits(student) : lastUpload(student))
+                .stream().filter(version -> version.lateDays <= maxDays()).toList();
+        boolean onlyWorkIsLater = student.team.last().score() != Upload.STARTER
+                && versions.stream().allMatch(version -> version.score == Upload.STARTER);
+        return onlyWorkIsLater ? List.of() : versions;
+    }
+
+    /**
+     * The last commit in time and the last of each allowed day, on each branch that was not merged by then. With
+     * {@code days}, also the newest code.
+     */
+    private List<Version> commits(Student student) {
+        Team team = student.team;
+        NavigableMap<Integer, Upload> lastOfDay = new TreeMap<>();
+        team.uploads().forEach(commit -> lastOfDay.put(dayOf(team, commit.time()), commit));
+        int lastDay = Math.max(acceptsLateCommits() ? maxDays() : 0, student.days.orElse(0));
+        List<Upload> commits = new ArrayList<>(lastOfDay.headMap(lastDay, true).values());
+        for (Rival rival : team.rivals()) {
+            int day = dayOf(team, rival.commit().time());
+            if (day <= lastDay && day < dayOf(team, rival.merged())) {
+                commits.add(rival.commit());
+            }
+        }
+        List<Version> versions = new ArrayList<>();
+        for (Upload commit : commits) {
+            int days = lateDays(team, commit);
+            versions.add(new Version(commit.score(), Math.min(days, student.days.orElse(days))));
+        }
+        student.days.ifPresent(days -> {
+            versions.removeIf(version -> version.score == team.last().score());
+            versions.add(new Version(team.last().score(), days));
+        });
+        return versions;
+    }
+
+    /** The last upload, unless it is known to be late but not by how much. */
+    private List<Version> lastUpload(Student student) {
+        Team team = student.team;
+        int score = team.last().score();
+        if (student.days.isPresent()) {
+            return List.of(new Version(score, student.days.get()));
+        }
+        if (course.late().isEmpty() && !flags.contains("--late-from-roster")) {
+            return List.of(new Version(score, 0));
+        }
+        if (evidence == Evidence.TIMES || student.inLateTable) {
+            return List.of(new Version(score, lateDays(team, team.last())));
+        }
+        return isFlagged(team) ? List.of() : List.of(new Version(score, 0));
+    }
+
+    boolean acceptsLateCommits() {
+        return course.late().isPresent() && !flags.contains("--at-deadline");
+    }
+
+    /** A platform knows the extensions, but not the grace. */
+    boolean isFlagged(Team team) {
+        return evidence == Evidence.LATE_FLAGS
+                && team.last().time().withSecond(0).isAfter(due(team));
+    }
+
+    /** Unchanged code keeps its time. */
+    int lateDays(Team team, Upload upload) {
+        return dayOf(team, team.firstWithCodeOf(upload).time());
     }
 
     LocalDateTime due(Team team) {
         return team.members().stream()
                 .flatMap(member -> member.extension.stream())
                 .max(Comparator.naturalOrder())
-                .orElse(term.deadline);
+                .orElse(course.deadline());
     }
 
-    /** The first upload of the code that is graded. */
-    Upload counted(Team team) {
-        boolean acceptsLateWork = !atDeadline || team.members().stream().anyMatch(member -> member.excused);
-        Upload last = team.uploads().stream()
-                .filter(upload ->
-                        acceptsLateWork || upload.time().isBefore(due(team).plusMinutes(1)))
-                .reduce((earlier, later) -> later)
-                .orElseThrow();
-        return team.uploads().stream()
-                .filter(upload -> upload.score() == last.score())
-                .findFirst()
-                .orElseThrow();
-    }
-
-    int lateDays(Team team) {
-        LocalDateTime minute = counted(team).time().withSecond(0);
+    /** The days begun since the due time, or 0 within the grace. */
+    private int dayOf(Team team, LocalDateTime time) {
+        LocalDateTime minute = time.withSecond(0);
         int days = 0;
         while (minute.isAfter(due(team).plusDays(days))) {
             days++;
         }
-        return minute.isAfter(due(team).plusMinutes(term.graceMinutes)) ? days : 0;
+        return minute.isAfter(due(team).plusMinutes(late().graceMinutes())) ? days : 0;
     }
 
-    /** Whether the last punctual upload would get more than the one that counts. */
-    boolean losesByLateWork(Student student) {
-        Upload punctual = student.team.uploads().stream()
-                .filter(upload -> upload.time().isBefore(due(student.team).plusMinutes(term.graceMinutes + 1)))
-                .reduce((earlier, later) -> later)
-                .orElseThrow();
-        return pointsOf(result(student, punctual.score(), 0))
-                > pointsOf(of(student).result());
+    private int maxDays() {
+        return late().maxDays().orElse(Integer.MAX_VALUE);
     }
 
-    private static double pointsOf(String result) {
-        return result.isEmpty() ? -1 : Double.parseDouble(result.split(" ")[0]);
-    }
-
-    private String result(Student student, int score, int days) {
-        if (student.mark.isPresent()) {
-            int set = 10 * student.mark.get();
-            return text(set, set >= PASS_TENTHS);
-        }
-        if (days > term.maxDays) {
-            return "";
-        }
-        int cost = days * term.perDay;
-        int penalty = term.percent ? (score * Math.min(100, cost) + 5) / 10 : 10 * cost;
-        int corrections = student.corrections.stream().reduce(0, Integer::sum);
-        int tenths = Math.max(0, Math.min(1_000, 10 * (score + corrections) - penalty));
-        boolean passed = tenths >= PASS_TENTHS && score % 10 != 5;
-        return text(passed ? tenths : Math.min(tenths, 10 * term.cap), passed);
-    }
-
-    private static String text(int tenths, boolean passed) {
-        return tenths / 10 + "." + tenths % 10 + " " + passed;
+    private Late late() {
+        return course.late().orElse(DEFAULT_COST);
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.cli.term;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ record MoodleSite(Language language, List<String> flags) implements Site {
     private String row(Term term, Student student) {
         DateTimeFormatter dates = DateTimeFormatter.ofPattern(language.date, Locale.forLanguageTag(language.tag));
         LocalDateTime time = student.team.last().time().withSecond(0);
-        LocalDateTime due = granted(student, OVERRIDE).orElse(term.deadline);
+        LocalDateTime due = granted(student, OVERRIDE).orElse(term.course.deadline());
         Optional<LocalDateTime> extension = granted(student, EXTENSION);
         Duration delay = Duration.between(extension.orElse(due), time);
         List<String> status = new ArrayList<>(List.of(language.submitted));
@@ -112,6 +113,16 @@ record MoodleSite(Language language, List<String> flags) implements Site {
     @Override
     public Optional<LocalDateTime> until(Term term, Student student) {
         return granted(student, TABLE);
+    }
+
+    @Override
+    public Evidence evidence() {
+        return Evidence.TIMES;
+    }
+
+    @Override
+    public String export() {
+        return "moodle/marks.csv";
     }
 
     @Override

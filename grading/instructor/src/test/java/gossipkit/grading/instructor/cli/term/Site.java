@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli.term;
 
+import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 interface Site {
 
     String FILE = "VersionedRegister.java";
+    String PATH = "exercise/src/main/java/gossipkit/exercise/versions/" + FILE;
 
     /** Brings the submissions in that folder up to date. */
     void download(Term term, Path folder) throws IOException;
@@ -23,6 +25,17 @@ interface Site {
 
     /** The extension that the instructor enters in --adjust. */
     Optional<LocalDateTime> until(Term term, Student student);
+
+    Evidence evidence();
+
+    default MarkModel model(Term term) {
+        return new MarkModel(term.course, evidence(), flags());
+    }
+
+    /** The file among the results that the instructor uploads. */
+    default String export() {
+        return "gradebook.csv";
+    }
 
     default List<String> flags() {
         return List.of();

@@ -24,6 +24,7 @@ enum Story {
         git.push(BRANCH, git.otherFile(work));
         return work;
     }),
+    NO_WORK("Engel", LearnerClone::handout),
     PULLED_UPDATE("Fujii", git -> git.pull(git.punctual(git.draft()), git.update(false))),
 
     UPDATE_IN_OWN_REPOSITORY("Farah", git -> git.updateAfter(git.punctual(git.draft()))),
@@ -55,7 +56,8 @@ enum Story {
     LATE_AFTER_PUNCTUAL("Quinn", git -> git.late(git.punctual(git.draft()))),
     ONLY_LATE("Rossi", git -> git.late(git.handout())),
     LATE_BEFORE_OWN_UPDATE("Reyes", git -> git.updateAfter(git.late(git.handout()))),
-    // An answer is the teacher's once five clones have it.
+    TWO_BRANCHES_AND_LATE_MERGE("Rahman", git -> git.mergeRivals(git.draft())),
+    // An answer is the teacher's once several clones have it.
     DRAFT_AND_ANSWER("Sato", git -> git.pull(git.draft(), git.update(true))),
     ONLY_PULLED_ANSWER("Silva", git -> git.update(true)),
     MERGED_ANSWER_WITHOUT_WORK("Tanaka", git -> git.pull(git.otherFile(git.handout()), git.update(true))),

@@ -1,8 +1,11 @@
 package gossipkit.grading.instructor.cli.term;
 
 import gossipkit.grading.instructor.cli.StoredScores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,23 +25,41 @@ final class Term {
 
     /** @param score also identifies the code */
     record Upload(LocalDateTime time, int score, String comment) {
+        /** The score that stands for the untouched starter. */
+        static final int STARTER = 0;
+
         String source() {
-            return StoredScores.source(score) + comment;
+            return (score == STARTER ? starter() : StoredScores.source(score)) + comment;
+        }
+
+        private static String starter() {
+            try {
+                return Files.readString(Path.of("../..", Site.PATH));
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
         }
     }
 
+    /** The last commit of a git branch whose code a merge has discarded. */
+    record Rival(Upload commit, LocalDateTime merged) {}
+
     /** A learner who works alone is a team of one, without a name. */
-    record Team(String name, int number, List<Student> members, List<Upload> uploads) {
+    record Team(String name, int number, List<Student> members, List<Upload> uploads, List<Rival> rivals) {
         Upload last() {
             return uploads.get(uploads.size() - 1);
         }
 
+        Upload firstWithCodeOf(Upload upload) {
+            return uploads.stream()
+                    .filter(earlier -> earlier.score == upload.score)
+                    .findFirst()
+                    .orElse(upload);
+        }
+
         /** Whether the last upload has the code of an earlier one. */
         boolean repeatsCode() {
-            return uploads.stream()
-                            .filter(upload -> upload.score == last().score)
-                            .count()
-                    > 1;
+            return !uploads.isEmpty() && !firstWithCodeOf(last()).equals(last());
         }
     }
 
@@ -49,7 +70,11 @@ final class Term {
         final List<Integer> corrections = new ArrayList<>();
         Optional<LocalDateTime> extension = Optional.empty();
         Optional<Integer> mark = Optional.empty();
-        boolean excused;
+        Optional<Integer> days = Optional.empty();
+        int essay;
+
+        /** Whether the teacher has looked up the late days, which a site without times needs. */
+        boolean inLateTable;
 
         Student(String name, int id, Team team) {
             this.name = name;
@@ -62,69 +87,60 @@ final class Term {
         }
     }
 
-    final LocalDateTime deadline;
-    final ZoneId zone;
-    final int graceMinutes;
-    final int perDay;
-    final boolean percent;
-    final int maxDays;
-    final int cap;
+    final Course course;
     final List<Team> teams = new ArrayList<>();
 
     /** With those who have left. */
     final List<Student> everybody = new ArrayList<>();
 
+    /** When the teacher has committed a solution to the handout. */
+    Optional<LocalDateTime> publication = Optional.empty();
+
     private final RandomGenerator random;
+    private final int publicationDay;
+
+    /** Has only the untouched starter until after the deadline. */
+    private final Team latecomer;
+
+    private final int latecomersFirstDay;
 
     Term(long seed) {
-        random = new SplittableRandom(seed);
-        // Summer time begins on 14 March in New York, and on 28 March in Paris.
-        deadline = LocalDateTime.parse(
-                any(List.of("2027-03-13T23:59", "2027-03-27T12:00", "2027-12-31T23:59", "2027-07-31T17:30")));
-        zone = ZoneId.of(any(List.of("Europe/Paris", "America/New_York", "+05:30")));
-        graceMinutes = any(List.of(0, 15));
-        perDay = any(List.of(7, 10, 40));
-        percent = random.nextBoolean();
-        maxDays = any(List.of(0, 2, 9));
-        cap = any(List.of(50, 100));
+        course = Course.generate(seed);
+        random = new SplittableRandom(seed).split();
+        publicationDay = random.nextInt(DEADLINE_DAY, DAYS);
+        latecomersFirstDay = random.nextInt(DEADLINE_DAY + 1, DAYS);
         addTeam("Owls", "Ada Byron", "Bob Kahn", "Vint Cerf");
         addTeam("Foxes", "Grace Hopper", "Jim Gray");
         addTeam("", "Nancy Lynch");
         addTeam("", "Radia Perlman");
+        latecomer = addTeam("", "Leslie Lamport");
     }
 
-    private void addTeam(String name, String... members) {
-        Team team = new Team(name, 700 + teams.size(), new ArrayList<>(), new ArrayList<>());
+    private Team addTeam(String name, String... members) {
+        Team team = new Team(name, 700 + teams.size(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         teams.add(team);
         for (String member : members) {
             Student student = new Student(member, 50_100 + everybody.size(), team);
+            student.essay = random.nextInt(course.essayWorth() + 1);
             everybody.add(student);
             team.members.add(student);
         }
+        return team;
     }
 
     List<Student> enrolled() {
         return teams.stream().flatMap(team -> team.members.stream()).toList();
     }
 
-    /** The lab's settings in course.yaml. */
-    String settings() {
-        String time = format(deadline, any(List.of("yyyy-MM-dd HH:mm", "yyyy-MM-dd h:mm a")));
-        return "deadline: '%s %s', maxIfNotPassed: %d, late: {grace: %dm, perDay: %d%s, maxDays: %d}"
-                .formatted(time, zone, cap, graceMinutes, perDay, percent ? "%" : "", maxDays);
-    }
-
     /** Each team hands in on the first day, and at most once on each other. */
     void play(int day) {
-        for (Team team : teams) {
-            LocalDateTime time = deadline.plusDays(day - DEADLINE_DAY).plusSeconds(any(SECONDS));
-            if (day == 0 || random.nextInt(3) == 0) {
-                team.uploads.add(new Upload(time, 5 * random.nextInt(8, 21), ""));
-            } else if (random.nextBoolean()) {
-                Upload again = random.nextBoolean() ? team.last() : any(team.uploads);
-                team.uploads.add(new Upload(time, again.score, any(List.of("", "\n// well done\n"))));
-            }
+        LocalDateTime today = course.deadline().plusDays(day - DEADLINE_DAY);
+        teams.forEach(team -> handIn(team, day, today.plusSeconds(any(SECONDS))));
+        if (day == publicationDay) {
+            // After the day's last merge, and before the next day's first commit.
+            publication = Optional.of(today.plusHours(16));
         }
+        everybody.forEach(student -> student.inLateTable = student.id % 3 != day % 3);
         if (day == DEADLINE_DAY) {
             teams.stream().filter(team -> team.members.size() > 1).forEach(team -> extend(any(team.members)));
         }
@@ -132,13 +148,35 @@ final class Term {
         decideOn(any(enrolled()));
     }
 
+    private void handIn(Team team, int day, LocalDateTime time) {
+        int firstDay = team == latecomer ? latecomersFirstDay : 0;
+        if (day < firstDay) {
+            if (day == 0) {
+                team.uploads.add(new Upload(time, Upload.STARTER, ""));
+            }
+        } else if (day == firstDay || random.nextBoolean()) {
+            team.uploads.add(new Upload(time, 5 * random.nextInt(8, 21), ""));
+        } else if (random.nextBoolean()) {
+            List<Upload> works = team.uploads.stream()
+                    .filter(upload -> upload.score != Upload.STARTER)
+                    .toList();
+            Upload again = random.nextBoolean() ? team.last() : any(works);
+            team.uploads.add(new Upload(time, again.score, any(List.of("", "\n// well done\n"))));
+        }
+    }
+
     private void decideOn(Student student) {
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> extend(student);
             case 3, 4 -> student.corrections.add(random.nextInt(-30, 31));
             case 5 -> student.mark = Optional.of(random.nextInt(101));
-            case 6 -> student.excused = true;
-            case 7 -> {
+            case 6 -> student.days = Optional.of(0);
+            case 7, 8 -> {
+                // A learner cannot have both late days and an extension.
+                student.team.members.forEach(member -> member.extension = Optional.empty());
+                student.days = Optional.of(random.nextInt(1, 4));
+            }
+            case 9 -> {
                 if (student.team.members.size() > 1) {
                     student.team.members.remove(student);
                 }
@@ -151,7 +189,8 @@ final class Term {
     }
 
     private void extend(Student student) {
-        student.extension = Optional.of(deadline.plusHours(any(List.of(1, 24, 29, 72))));
+        student.team.members.forEach(member -> member.days = member.days.filter(days -> days == 0));
+        student.extension = Optional.of(course.deadline().plusHours(any(List.of(1, 24, 29, 72))));
     }
 
     private <T> T any(List<T> choices) {

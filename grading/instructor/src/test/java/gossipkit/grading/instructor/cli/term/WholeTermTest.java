@@ -8,7 +8,9 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.cli.StoredScores;
 import gossipkit.grading.instructor.cli.term.GitTerm.Outcome;
+import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
 import gossipkit.grading.instructor.cli.term.MarkModel.Expected;
+import gossipkit.grading.instructor.cli.term.MarkModel.Version;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
@@ -38,18 +40,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays the same terms on every site, with a batch after each day. All must give the marks of one model, in which
  * unchanged code keeps its time and an extension can only remove late days. Git terms add branches, the teacher's
- * commits and pairs of adjustments, where a doubtful mark must be listed.
+ * commits and pairs of adjustments. There, work that does not count must be listed if it would gain.
  *
  * <p>For a part of the long run, set the
  * properties {@code terms} and {@code gitTerms}, two counts, and {@code sites}, a regular expression.
  */
 class WholeTermTest {
 
-    private static final int QUICK_TERMS = 3;
+    private static final int QUICK_TERMS = 4;
 
     @TempDir
     private Path folder;
@@ -107,8 +110,8 @@ class WholeTermTest {
     @Tag("slow")
     void marksFollowTheModelAndEachChangeIsListedWithItsCause(long seed, Site site) throws IOException {
         Term term = new Term(seed);
-        MarkModel model = new MarkModel(term, site.flags().contains("--at-deadline"));
-        String settings = term.settings();
+        MarkModel model = site.model(term);
+        String settings = term.course.settings();
         lab = CourseLabs.of("versions", settings);
         random = new SplittableRandom(~seed);
         Map<String, Expected> before = new HashMap<>();
@@ -123,25 +126,34 @@ class WholeTermTest {
             }
             site.download(term, folder.resolve("in"));
             String screen = batch(options(term, site));
+            Listings listings = new Listings(screen, folder.resolve("out"));
             for (Student student : term.enrolled()) {
-                if (student.mark.isEmpty() && ambiguous.contains(model.counted(student.team))) {
+                Team team = student.team;
+                if (student.mark.isEmpty() && ambiguous.contains(team.firstWithCodeOf(team.last()))) {
                     assertThat(screen).containsPattern("check " + student.name + ": .*the earlier time counts");
                     before.remove(student.name);
                     continue;
                 }
                 Expected now = model.of(student);
-                assertThat(marks.get(student.name))
-                        .as(
-                                "%s on day %d of %s, due %s%n%s%n%s",
-                                student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
-                        .isEqualTo(now.result());
-                // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
-                if (isLateByTheKitsCount(now) && (!(site instanceof GitSite) || model.losesByLateWork(student))) {
-                    assertThat(new Listings(screen, folder.resolve("out")).inTable())
-                            .as(
-                                    "seed %d, %s: late work replaces punctual work in %s%n%s",
-                                    seed, site, student.team.uploads(), screen)
-                            .contains(student.name);
+                String context =
+                        "%s on day %d of seed %d, %s: %s%ndue %s, days %s, points %s, essay %d, solution %s%n%s%n%s"
+                                .formatted(
+                                        student.name,
+                                        day,
+                                        seed,
+                                        site,
+                                        settings,
+                                        model.due(team),
+                                        student.days,
+                                        student.corrections,
+                                        student.essay,
+                                        term.publication,
+                                        team.uploads(),
+                                        screen);
+                assertThat(marks.get(student.name)).as(context).isEqualTo(now.result());
+                assertNotices(student, model, site, listings, context);
+                if (site instanceof GitSite git) {
+                    assertOnlyContendersAreGraded(team, model, git, screen, context);
                 }
                 Expected old = before.put(student.name, now);
                 if (old != null) {
@@ -149,6 +161,37 @@ class WholeTermTest {
                 }
             }
         }
+    }
+
+    private void assertNotices(Student student, MarkModel model, Site site, Listings listings, String context) {
+        Expected now = model.of(student);
+        // An entry of the teacher may get a notice of its own, and may answer another.
+        boolean isLeftToTheKit = student.mark.isEmpty() && student.days.isEmpty();
+        boolean mayHaveUnusedEntry = !student.corrections.isEmpty()
+                || student.extension.filter(model.due(student.team)::isAfter).isPresent();
+        if (now.mark().isEmpty()) {
+            assertThat(listings.onScreen()).as(context).contains(student.name);
+        } else if (isLeftToTheKit
+                && !mayHaveUnusedEntry
+                && site instanceof GitSite git
+                && git.rebasedScores(student.team).isEmpty()) {
+            assertThat(listings.doubted()).as(context).doesNotContain(student.name);
+        } else if (isLeftToTheKit
+                && site.evidence() == Evidence.TIMES
+                && now.version().orElseThrow().lateDays() > 0) {
+            // Everybody was punctual on the first day, so a late upload has replaced a punctual one.
+            assertThat(listings.inTable()).as(context).contains(student.name);
+        }
+    }
+
+    private void assertOnlyContendersAreGraded(Team team, MarkModel model, GitSite git, String screen, String context)
+            throws IOException {
+        // Rebased code is graded to see whether its first date would gain.
+        List<Integer> scores = new ArrayList<>(git.rebasedScores(team));
+        team.members().forEach(member -> model.contenders(member).forEach(version -> scores.add(version.score())));
+        assertThat(GitSite.gradedScores(team, folder.resolve("in"), screen))
+                .as("the graded commits of %s", context)
+                .isSubsetOf(scores);
     }
 
     @ParameterizedTest
@@ -164,10 +207,6 @@ class WholeTermTest {
         batch(List.of());
 
         assertThat(marks).isEqualTo(before);
-    }
-
-    private boolean isLateByTheKitsCount(Expected mark) {
-        return mark.lateDays() > 0 && !mark.setByHand() && !givenTables.containsKey("late");
     }
 
     private static Stream<Arguments> manyGitTerms() {
@@ -190,8 +229,37 @@ class WholeTermTest {
     @CsvSource({"0, true", "1, false"})
     @Tag("slow")
     @Tag("long")
-    void theLatestPunctualWorkOnAnyBranchIsGradedOrListed(long seed, boolean atDeadline) throws IOException {
+    void eachStoryGetsTheModelsMarkAndBetterWorkElsewhereIsListed(long seed, boolean atDeadline) throws IOException {
         playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), List.of());
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
+    void anAnswerInTwoClonesLeavesNoMarkOnlyWhereItWouldWin() throws IOException {
+        List<Story> stories = List.of(Story.ONLY_PULLED_ANSWER, Story.WORK_AND_ANSWER);
+
+        Map<Story, Outcome> onALateDay = new GitTerm(1, false, stories, folder.resolve("late")).batch(List.of());
+        GitTerm afterTheLastDay = new GitTerm(1, true, stories, folder.resolve("after"));
+
+        assertThat(onALateDay.values()).extracting(Outcome::mark).containsOnly("");
+        assertThat(afterTheLastDay.batch(List.of()).get(Story.WORK_AND_ANSWER).mark())
+                .isEqualTo(afterTheLastDay.mark(Story.WORK_AND_ANSWER, List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    @Tag("long")
+    void zeroDaysInTheLateTableExcuseOnlyWhereLateWorkIsAccepted(boolean atDeadline) throws IOException {
+        List<Cell> cells = List.of(new Cell("late", "days", 0));
+        GitTerm term = new GitTerm(0, atDeadline, List.of(Story.LATE_AFTER_PUNCTUAL, Story.ONLY_LATE), folder);
+
+        Map<Story, Outcome> all = term.batch(cells);
+
+        assertThat(all)
+                .allSatisfy((story, outcome) -> assertThat(outcome.mark()).isEqualTo(term.mark(story, cells)));
+        assertThat(all.get(Story.ONLY_LATE).mark().isEmpty()).isEqualTo(atDeadline);
     }
 
     @ParameterizedTest
@@ -211,32 +279,32 @@ class WholeTermTest {
                 .batch(List.of(new Cell("adjust", "days", 0), new Cell("late", "days", 2)))
                 .get(Story.BRANCH_CONTINUED_LATE);
 
-        assertThat(outcome.remark()).contains("other mark: 80.0", "other mark: 70.0", "in --late does not count");
+        assertThat(outcome.remark()).contains("other mark: 80.0", "in --late does not count");
     }
 
     @Test
     @Tag("slow")
     @Tag("long")
     void allOutputsListTheSameLearners() throws IOException {
-        List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE);
+        List<Story> stories =
+                List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE, Story.ONLY_LATE);
         // The points answer the notice that everybody would get for a score of 0.
         Listings listings = new GitTerm(2, true, stories, folder).command(List.of(new Cell("adjust", "points", 3)));
 
         listings.assertAllAgreeWithClassJson();
-        // The work of the forced push is graded too, and gains nothing.
-        assertThat(listings.onPage()).containsOnly(Story.LATE_SQUASH.learner, Story.WITHIN_GRACE.learner);
+        // The work of the forced push and of the squash is graded too, and gains nothing.
+        assertThat(listings.onPage()).containsOnly(Story.ONLY_LATE.learner);
     }
 
     @Test
     @Tag("slow")
     @Tag("long")
-    void aZeroForTheUntouchedStarterSaysSo() throws IOException {
-        Listings listings = new GitTerm(2, true, List.of(Story.ON_MAIN, Story.ONLY_LATE), folder).command(List.of());
+    void theUntouchedStarterGetsZeroWithoutANotice() throws IOException {
+        Listings listings = new GitTerm(2, true, List.of(Story.NO_WORK), folder).command(List.of());
 
-        assertThat(listings.screen().lines().filter(line -> line.contains("the untouched starter")))
-                .singleElement()
-                .asString()
-                .startsWith("0 points for " + Story.ONLY_LATE.learner);
+        assertThat(Table.cellsOf(listings.out().resolve("final.csv"), "learner", "final"))
+                .containsExactly(List.of(Story.NO_WORK.learner, "0.0"));
+        assertThat(listings.onPage()).isEmpty();
     }
 
     @Test
@@ -262,15 +330,52 @@ class WholeTermTest {
     @MethodSource("oneTerm")
     @Tag("slow")
     void anUneventfulTermListsNobody(long seed, Site site) throws IOException {
+        Term term = uneventfulTerm(seed, site);
+
+        assertNobodyIsListed(batch(options(term, site)));
+    }
+
+    @Test
+    @Tag("slow")
+    void clonesBesideAWorksheetWithoutSubmissionsListNobody() throws IOException {
+        Term term = uneventfulTerm(0, new GitSite(0));
+        String worksheet = Site.table(
+                "Identifier,Full name,Email address,Status,Group,Grade,Maximum grade,Last modified (submission)",
+                term.enrolled(),
+                student -> "Participant %d,%s,%s@uni.example,No submission,%s,,20,-"
+                        .formatted(student.id, student.name, student.login(), student.team.name()));
+
+        assertNobodyIsListed(batch(List.of("--roster=" + Files.writeString(folder.resolve("roster.csv"), worksheet))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("oneTerm")
+    @Tag("slow")
+    void theResultsHaveOneFileOfMarksToUpload(long seed, Site site) throws IOException {
+        batch(options(uneventfulTerm(seed, site), site));
+
+        assertThat(List.of("gradebook.csv", "moodle/marks.csv", "canvas/marks.csv"))
+                .filteredOn(file -> Files.exists(folder.resolve("out").resolve(file)))
+                .containsExactly(site.export());
+    }
+
+    /** Everybody hands in once and in time. Some pass, some have too few points, and some break a guarantee. */
+    private Term uneventfulTerm(long seed, Site site) throws IOException {
         Term term = new Term(seed);
-        lab = CourseLabs.of("versions", term.settings());
+        lab = CourseLabs.of("versions", term.course.settings());
         random = new SplittableRandom(seed);
-        term.teams.forEach(team -> team.uploads().add(new Upload(term.deadline.minusDays(1), 80, "")));
+        LocalDateTime time = term.course.deadline().minusDays(1);
+        term.teams.forEach(team ->
+                team.uploads().add(new Upload(time, List.of(80, 60, 95).get(team.number() % 3), "")));
+        // Without times or flags, only the teacher can say that nobody is late.
+        term.everybody.forEach(student -> student.inLateTable = site.evidence() == Evidence.NONE);
         site.download(term, folder.resolve("in"));
+        return term;
+    }
 
-        Listings listings = new Listings(batch(options(term, site)), folder.resolve("out"));
-
-        assertThat(listings.screen()).doesNotContainPattern("[1-9]\\d* notice");
+    private void assertNobodyIsListed(String screen) {
+        Listings listings = new Listings(screen, folder.resolve("out"));
+        assertThat(screen).doesNotContainPattern("[1-9]\\d* notice").doesNotContain("graded: ");
         assertThat(listings.onScreen()).isEmpty();
         assertThat(listings.inTable()).isEmpty();
     }
@@ -302,21 +407,38 @@ class WholeTermTest {
             if (!term.ownScores(story).contains(outcome.score())) {
                 report.accept("the teacher's answer is graded");
             }
-            if (outcome.isListed() && cells.isEmpty() && Story.UNEVENTFUL.contains(story)) {
+            String mark = term.mark(story, cells);
+            if (!outcome.mark().equals(mark)) {
+                report.accept("not marked '" + mark + "'");
+            }
+            boolean gains = term.otherWorkGains(story, cells);
+            if (gains && !outcome.isListedForACommit()) {
+                report.accept("better work is not listed");
+            }
+            // A late commit before an update of the handout may be the teacher's.
+            boolean hasCause = gains || mark.isEmpty() || story == Story.LATE_BEFORE_OWN_UPDATE;
+            if (cells.isEmpty() && outcome.isListed() && !hasCause) {
                 report.accept("listed without cause");
             }
-            term.markBeyondDoubt(story, cells)
-                    .filter(mark -> !outcome.isListedForACommit() && !mark.equals(outcome.mark()))
-                    .filter(mark -> Story.UNEVENTFUL.contains(story) || !outcome.reaches(mark))
-                    .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
-            for (Cell cell : cells) {
-                List<Cell> others =
-                        cells.stream().filter(other -> !other.equals(cell)).toList();
-                if (outcome.equals(outcomes.get(others).get(story))) {
-                    report.accept("no effect and no word for " + cell);
-                }
+            if (cells.isEmpty() && outcome.gradedTwice() && Story.UNEVENTFUL.contains(story)) {
+                report.accept("a second commit is graded");
             }
+            cells.stream()
+                    .filter(cell -> isIgnored(cell, cells, term, story))
+                    .forEach(cell -> report.accept("no effect and no word for " + cell));
         });
+    }
+
+    private boolean isIgnored(Cell cell, List<Cell> cells, GitTerm term, Story story) {
+        Outcome outcome = outcomes.get(cells).get(story);
+        List<Cell> others = cells.stream().filter(other -> !other.equals(cell)).toList();
+        // Late days have nothing to change where an earlier commit wins.
+        boolean isSettled = cell.isLateDays() && term.mark(story, List.of(cell)).equals(term.mark(story, List.of()));
+        // Without a mark, one notice covers all lines with points.
+        boolean hasWord = cell.column().equals("points")
+                && outcome.mark().isEmpty()
+                && outcome.remark().contains("\"points\" does not count");
+        return !isSettled && !hasWord && outcome.equals(outcomes.get(others).get(story));
     }
 
     /** Its marks may be wrong, but must leave no trace in those of the next run. */
@@ -351,10 +473,23 @@ class WholeTermTest {
 
     private static void assertCauses(String line, Expected old, Expected now) {
         boolean computed = !old.setByHand() && !now.setByHand();
-        assertThat(line).contains("; ").doesNotContain("before: ");
+        assertThat(line).contains("; ");
+        if (old.mark().isPresent()) {
+            assertThat(line).doesNotContain("before: ");
+        }
         assertThat(line.contains("mark in --adjust")).as(line).isEqualTo(!computed);
-        assertThat(line.contains("the code changed")).as(line).isEqualTo(computed && old.score() != now.score());
-        assertThat(line.contains("late days: ")).as(line).isEqualTo(computed && old.lateDays() != now.lateDays());
+        if (!computed) {
+            assertThat(line).doesNotContain("the code changed", "late days: ");
+        } else if (old.version().isPresent() && now.version().isPresent()) {
+            Version then = old.version().get();
+            Version today = now.version().get();
+            if (then.score() == today.score()) {
+                assertThat(line).doesNotContain("the code changed");
+            } else {
+                assertThat(line).containsAnyOf("the code changed", "the best accepted commit counts");
+            }
+            assertThat(line.contains("late days: ")).as(line).isEqualTo(then.lateDays() != today.lateDays());
+        }
     }
 
     /** The instructor often forgets the options that have not changed. */
@@ -364,9 +499,9 @@ class WholeTermTest {
         tables.put(
                 "adjust",
                 Site.table(
-                        "name,reason,points,mark,days,until",
+                        "name,reason,points,mark,days,until" + (term.course.essayWorth() > 0 ? ",essay" : ""),
                         term.everybody,
-                        student -> adjustments(student, site.until(term, student))));
+                        student -> adjustments(student, term.course, site.until(term, student))));
         for (String option : tables.keySet()) {
             String text = tables.get(option);
             if (!text.equals(givenTables.put(option, text)) || random.nextInt(4) == 0) {
@@ -376,12 +511,13 @@ class WholeTermTest {
         return options;
     }
 
-    private static String adjustments(Student student, Optional<LocalDateTime> until) {
+    private static String adjustments(Student student, Course course, Optional<LocalDateTime> until) {
         List<String> rows = new ArrayList<>();
         student.corrections.forEach(points -> rows.add("style," + points));
         student.mark.ifPresent(mark -> rows.add("oral exam,," + mark));
-        if (student.excused) {
-            rows.add("excused,,,0");
+        student.days.ifPresent(days -> rows.add("as agreed,,," + days));
+        if (course.essayWorth() > 0) {
+            rows.add(",,,,," + student.essay);
         }
         String pattern = student.id % 2 == 0 ? "yyyy-MM-dd HH:mm" : "dd.MM.yyyy HH:mm";
         until.ifPresent(time -> rows.add("illness,,,," + Term.format(time, pattern)));
