@@ -30,9 +30,12 @@ public record CloneVersions(List<Version> all, Version newest, long daysAllowed)
     Optional<BigDecimal> lateDaysOf(Version version, LearnerTerms terms) {
         BigDecimal byDate = BigDecimal.valueOf(version.lateDays());
         Optional<BigDecimal> given = terms.lateDays.filter(any -> terms.hasTypedDays || terms.isLate());
-        if (given.isEmpty()) {
-            return Optional.of(byDate).filter(any -> version.lateDays() <= daysAllowed);
+        if (given.isPresent() && version.equals(newest)) {
+            return given;
         }
-        return version.equals(newest) ? given : given.map(byDate::min);
+        long most = Math.max(
+                daysAllowed,
+                given.map(days -> (long) Math.ceil(days.doubleValue())).orElse(0L));
+        return Optional.of(given.map(byDate::min).orElse(byDate)).filter(any -> version.listedDay() <= most);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param code the files, with a name of their own under which the gradebook stores their scores
  * @param label says which commit this is, and why it is considered
  * @param time when it was handed in; empty if the lab has no deadline
+ * @param listedDay the late day that must be accepted for it to count. Code that is committed again keeps its lateDays
  * @param hasWork false for the untouched starter, and if the lab's code is missing
  * @param doubt why the kit cannot tell whether this is the learner's own work
  */
@@ -18,5 +19,6 @@ public record Version(
         String label,
         Optional<LocalDateTime> time,
         long lateDays,
+        long listedDay,
         boolean hasWork,
         Optional<String> doubt) {}

@@ -125,10 +125,7 @@ public final class VersionChooser {
     private void count(VersionContest.Entry winner, Learner learner) {
         counted.put(learner, winner.version());
         LearnerTerms terms = adjustments.of(learner);
-        if (winner.version().time().isPresent()) {
-            terms.lateDays = Optional.of(winner.lateDays());
-            terms.handInTime = winner.version().time().filter(any -> !terms.hasTypedDays);
-        }
+        winner.version().time().ifPresent(time -> terms.countAs(winner.lateDays(), time));
     }
 
     private Submission toReport(Submission clone) {

@@ -116,10 +116,9 @@ final class VersionContest {
     }
 
     private Notice tooLate(Version work) {
-        BigDecimal days = clone.lateDaysOf(work, terms).orElse(BigDecimal.valueOf(work.lateDays()));
-        long most = clone.lateDaysOf(work, terms).isPresent()
-                ? scores.scheme().late().maxDays().orElseThrow()
-                : clone.daysAllowed();
+        Optional<BigDecimal> given = clone.lateDaysOf(work, terms);
+        BigDecimal days = given.orElse(BigDecimal.valueOf(work.listedDay()));
+        long most = given.isPresent() ? scores.scheme().late().maxDays().orElseThrow() : clone.daysAllowed();
         return new Notice(
                 Notice.Kind.NO_MARK,
                 "no work came in time: " + work.label() + ", is " + MarkingScheme.lateness(days) + ", and "

@@ -15,8 +15,11 @@ final class AcceptedCommits {
     /** Each may have to be graded, so that one clone could otherwise hold up a batch. */
     private static final int VERSIONS_MAX = 100;
 
-    /** @param reason why the commit is listed, for the learner */
-    record Listed(Commit commit, String reason) {}
+    /**
+     * @param day the late day that ended with the commit's code
+     * @param reason why the commit is listed, for the learner
+     */
+    record Listed(Commit commit, long day, String reason) {}
 
     private final GradableCommits commits;
     private final CodeOrigin origin;
@@ -39,7 +42,7 @@ final class AcceptedCommits {
             String limit = tips.size() > 1 ? " on its branch" : "";
             add(tip, lastOfItsDay(tip) + (last.contains(tip) ? limit : " without the handout's later code"));
             Optional<Commit> ownWork = origin.ownWorkBefore(tip, end);
-            if (ownWork.isPresent()) {
+            if (ownWork.isPresent() && origin.mayHaveReplaced(tip, ownWork.get())) {
                 add(ownWork.get(), "the last one before code that may not be yours");
             }
         }
@@ -57,15 +60,16 @@ final class AcceptedCommits {
         if (byCode.containsKey(keyOf(commit))) {
             return;
         }
-        Commit dated = due.lateDays(commit.time()) == 0 || code.equals(GradedCodeHasher.NONE)
+        long day = due.lateDays(commit.time());
+        Commit dated = day == 0 || code.equals(GradedCodeHasher.NONE)
                 ? commit
                 : commits.history()
                         .handInOf(code, due.end(), commits.handout()::mayBeGraded)
                         .orElse(commit);
-        boolean isBackdated = due.lateDays(dated.time()) < due.lateDays(commit.time());
+        boolean isBackdated = due.lateDays(dated.time()) < day;
         byCode.put(
                 keyOf(commit),
-                isBackdated ? new Listed(dated, "whose code you committed again later") : new Listed(commit, reason));
+                isBackdated ? new Listed(dated, day, "whose code you committed again later") : new Listed(commit, day, reason));
         if (byCode.size() > VERSIONS_MAX) {
             throw new UnusableException("has more than " + VERSIONS_MAX + " versions that may count");
         }
@@ -74,7 +78,7 @@ final class AcceptedCommits {
     /** Adds the commit with the newest code, however late it is, and returns what stands for that code. */
     Listed addNewest() throws IOException {
         Commit newest = commits.lastBefore(Instant.MAX, origin::isPublished).get(0);
-        return byCode.computeIfAbsent(keyOf(newest), first -> new Listed(newest, "the last one"));
+        return byCode.computeIfAbsent(keyOf(newest), first -> new Listed(newest, due.lateDays(newest.time()), "the last one"));
     }
 
     /** Commits in which the kit finds no code can still differ: one may lack the class, and another have two. */

@@ -18,8 +18,10 @@ final class CloneBranches {
     private final List<Commit> tips = new ArrayList<>();
     private final Map<Commit, Optional<String>> places = new HashMap<>();
     private final HandoutCommits handout;
+    private final CodeOrigin origin;
 
-    CloneBranches(GitHistory git, CodeHistory history, SharedCommits shared) throws IOException {
+    CloneBranches(GitHistory git, CodeHistory history, SharedCommits shared, CodeOrigin origin) throws IOException {
+        this.origin = origin;
         this.git = git;
         this.history = history;
         add(git.head(), Optional.empty());
@@ -63,21 +65,13 @@ final class CloneBranches {
         return newest;
     }
 
-    /** A branch's last commit before {@code end} whose code has the given hash. */
-    Optional<Commit> find(String hash, Instant end) throws IOException {
-        for (Commit tip : tipsAt(end)) {
-            if (history.codeOf(tip).equals(hash)) {
-                return Optional.of(tip);
-            }
-        }
-        return Optional.empty();
-    }
-
     /** The last commit of each branch before {@code end}, except ancestors of another such commit. */
     private List<Commit> tipsAt(Instant end) throws IOException {
         List<Commit> found = new ArrayList<>();
         List<Commit> parents = new ArrayList<>();
-        for (Commit tip : git.lastWhere(tips, commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit))) {
+        for (Commit tip : git.lastWhere(
+                tips,
+                commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit) && !origin.isPublished(commit))) {
             if (!history.codeOf(tip).equals(GradedCodeHasher.NONE)) {
                 found.add(tip);
                 parents.addAll(git.parentsOf(tip));

@@ -18,7 +18,12 @@ import java.util.Optional;
 
 /** Finds the commits and dates of a clone that do not count, but that the instructor might accept. */
 record CloneNotices(
-        ClonedSubmission repository, DueTime due, GitHistory git, CodeHistory history, AcceptedCommits accepted) {
+        ClonedSubmission repository,
+        DueTime due,
+        GitHistory git,
+        CodeHistory history,
+        CodeOrigin origin,
+        AcceptedCommits accepted) {
 
     /** A checkout is not advised, since it would break the next pull and hide the next lab's work. */
     private static final String SET_MARK = "enter the other mark as mark in --adjust";
@@ -49,7 +54,7 @@ record CloneNotices(
 
     /** Lists newer work on other branches, and returns that which was in time. */
     private Optional<Commit> checkBranches(Commit newest) throws IOException {
-        CloneBranches branches = new CloneBranches(git, history, repository.shared());
+        CloneBranches branches = new CloneBranches(git, history, repository.shared(), origin);
         Commit first = accepted.all().get(0).commit();
         String inTimeCode = due.lateDays(first.time()) == 0 ? history.codeOf(first) : GradedCodeHasher.NONE;
         Optional<Commit> inTime = branches.newestOtherThan(inTimeCode, due.end());
@@ -118,7 +123,7 @@ record CloneNotices(
     }
 
     /** Lists the learner's earlier work beside each version that counts although it may be somebody else's. */
-    void checkAuthorship(CodeOrigin origin, Map<Listed, Version> versions) throws IOException {
+    void checkAuthorship(Map<Listed, Version> versions) throws IOException {
         for (Map.Entry<Listed, Version> version : versions.entrySet()) {
             Commit commit = version.getKey().commit();
             Optional<Commit> own = origin.ownWorkBefore(commit, commit.time().plusSeconds(1));

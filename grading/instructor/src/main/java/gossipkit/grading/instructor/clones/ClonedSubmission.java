@@ -34,7 +34,10 @@ public record ClonedSubmission(
             CloneVersions versions = new CommitChoice(this, git).versions();
             gradebook.versions().add(submission.name(), versions);
             if (versions.hasLateVersion()) {
-                gradebook.handIns().requireReadableDueDate(submission.name(), due().lastMinute().orElseThrow());
+                gradebook
+                        .handIns()
+                        .requireReadableDueDate(
+                                submission.name(), due().lastMinute().orElseThrow());
             }
             return versions.newest().code().named(submission.name());
         } catch (UnusableException e) {

@@ -81,6 +81,11 @@ final class CodeOrigin {
         return commits.lastBefore(end, isDoubtful).stream().findFirst();
     }
 
+    /** Whether doubtful code came from outside. If an update follows both commits, it ran in the learner's repository. */
+    boolean mayHaveReplaced(Commit doubtful, Commit ownWork) throws IOException {
+        return isShared(doubtful) || !commits.handout().hasPulledCode(ownWork);
+    }
+
     private boolean isShared(Commit commit) throws IOException {
         return followsSharedSources(commit) && hasSharedCode(commit);
     }

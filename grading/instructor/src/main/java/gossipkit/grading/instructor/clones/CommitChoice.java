@@ -41,7 +41,7 @@ final class CommitChoice {
         GradableCommits commits = new GradableCommits(git, head, history, handout);
         origin = new CodeOrigin(repository, commits);
         accepted = new AcceptedCommits(commits, origin, due);
-        notices = new CloneNotices(repository, due, git, history, accepted);
+        notices = new CloneNotices(repository, due, git, history, origin, accepted);
         codeInFolder = Optional.of(repository.submission())
                 .filter(clone -> !repository.atDeadline() && !CloneFolder.isBare(clone))
                 .map(repository.code()::hashOf);
@@ -57,7 +57,7 @@ final class CommitChoice {
         for (Listed listed : accepted.all()) {
             versions.put(listed, versionOf(listed));
         }
-        notices.checkAuthorship(origin, versions);
+        notices.checkAuthorship(versions);
         notices.check(newest.commit(), late);
         return withFolder(
                 new CloneVersions(List.copyOf(versions.values()), versions.get(newest), repository.daysAllowed()));
@@ -101,6 +101,7 @@ final class CommitChoice {
                 due.text(commit) + ", " + listed.reason(),
                 timeOf(commit),
                 due.lateDays(commit.time()),
+                listed.day(),
                 accepted.all().size() == 1 || history.hasWork(commit),
                 origin.mayBeSolution(commit)
                         ? Optional.of("a clone of another team has its code too")
@@ -127,6 +128,7 @@ final class CommitChoice {
                 repository.submission().named(repository.nameOf("folder")),
                 "the code in the folder, which is not committed",
                 timeOf(head),
+                due.lateDays(head.time()),
                 due.lateDays(head.time()),
                 true,
                 Optional.empty());

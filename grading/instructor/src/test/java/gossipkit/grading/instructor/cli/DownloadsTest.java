@@ -302,7 +302,8 @@ class DownloadsTest {
 
     private static void enter(Submission one, Lab lab, Gradebook book) {
         try {
-            String score = String.join("", one.read(lab).files().values()).replaceAll("\\D", "");
+            String code = String.join("", one.read(lab).files().values());
+            String score = code.contains("TODO") ? "" : code.replaceAll("\\D", "");
             book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
         } catch (Ungradable why) {
             book.withhold(one.name(), why.verdict() + " " + why.reason());

@@ -54,6 +54,17 @@ public final class LearnerTerms {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
     }
 
+    /** Sets the late days of the commit that counts. The instructor's days and their reason may be for a later one. */
+    public void countAs(BigDecimal days, LocalDateTime time) {
+        if (hasTypedDays && days.compareTo(lateDays.orElseThrow()) != 0) {
+            hasTypedDays = false;
+            hasAdjustedDays = false;
+            lateReason = "";
+        }
+        lateDays = Optional.of(days);
+        handInTime = Optional.of(time).filter(any -> !hasTypedDays);
+    }
+
     /** The terms for one version of the submission, without a mark that the instructor has set. */
     public LearnerTerms withLateDays(BigDecimal days) {
         LearnerTerms other = new LearnerTerms();
