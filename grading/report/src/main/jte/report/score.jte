@@ -16,7 +16,7 @@
 @if(page.next().isPresent())
 <p>Next: <strong class="quoted">${page.next().get()}</strong></p>
 @endif
-@if(page.failsDespitePoints())
+@if(page.failsDespitePoints() && page.mark().isEmpty())
 <p class="soft">The points are enough, but a pass needs more.</p>
 @endif
 @for(var obstacle : page.obstacles())

@@ -75,8 +75,8 @@ class ProjectHandoutTest {
         for (String path : learner.git("ls-files").lines().toList()) {
             assertNothingPrivate(path, Files.readAllBytes(learner.path().resolve(path)));
         }
-        assertThat(kit(0, "grade"))
-                .contains("20.0 of 40", "Who pays half?", "only your instructor has its checks")
+        assertThat(kit(1, "grade"))
+                .contains("20.0 of 40", "for the untouched starter", "Who pays half?", "only your instructor has its checks")
                 .doesNotContain("passed over");
     }
 

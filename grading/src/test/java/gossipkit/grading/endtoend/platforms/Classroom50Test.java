@@ -66,7 +66,7 @@ class Classroom50Test {
     }
 
     @Test
-    void pointsAreWholeNumbersThatAddUp() throws Exception {
+    void pointsAreWholeNumbersAndTheScoreIsLimitedWithoutAPass() throws Exception {
         new Subjects()
                 .find("rumour")
                 .files()
@@ -88,8 +88,10 @@ class Classroom50Test {
         int sum = result.get("tests").findValues("score").stream()
                 .mapToInt(JsonNode::intValue)
                 .sum();
-        assertThat(result.get("score").intValue()).isEqualTo(sum).isBetween(1, 999);
-        assertThat(checkout.resolve("release-body.md")).content().startsWith("# not passed: " + new Points(sum));
+        assertThat(result.get("score").intValue())
+                .isEqualTo(10 * (Labs.of("rumour").passMark() - 1))
+                .isLessThan(sum);
+        assertThat(checkout.resolve("release-body.md")).content().startsWith("# not passed: " + new Points(sum)).contains("the limit without a pass");
     }
 
     @Test

@@ -48,8 +48,8 @@ class VplTest {
         List<String> said = call("vpl_evaluate.sh", jail.resolve("gossip-kit")).lines();
 
         assertThat(said).anyMatch(line -> line.contains("Grade :=>> 99"));
-        assertThat(said).startsWith("<|--").endsWith("--|>", "Grade :=>> 0.0");
-        assertThat(said.subList(1, said.size() - 2)).allMatch(line -> line.startsWith(">"));
+        assertThat(said).startsWith("<|--", "This grade is before lateness.").endsWith("--|>", "Grade :=>> 0.0");
+        assertThat(said.subList(2, said.size() - 2)).allMatch(line -> line.startsWith(">"));
     }
 
     @Test

@@ -97,7 +97,7 @@ record ResultsFolder(Path out, Work work) {
     }
 
     private List<String> reportFolders() {
-        return work == Work.HUNT ? List.of("learners") : List.of("reports", "earlier-reports", "kept");
+        return work == Work.HUNT ? List.of("learners") : List.of("reports", "earlier-reports");
     }
 
     private List<String> cohortReport() {
