@@ -209,7 +209,8 @@ public final class Gradebook {
     private RecordedMark recorded(LearnerResult result) {
         Learner learner = result.learner();
         Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
-        Function<Work, Optional<Score>> own = work -> enteredScoreOf(learner, work);
+        Function<Work, Optional<Score>> own = work -> enteredScoreOf(learner, work)
+                .filter(any -> handIns.whyNoMark(learner).isEmpty());
         Map<MarkFactor, String> factors = MarkFactor.of(scheme, own, adjustments.of(learner), result);
         versions.countedFor(learner)
                 .filter(version -> version.time().isPresent())
@@ -286,8 +287,15 @@ public final class Gradebook {
         return attribution.onlySubmissionOf(learner).map(only -> versions.scoredName(learner, only.name()));
     }
 
+    /** A clone's history shows its starter even if the instructor has edited the lab's since. */
     private Optional<Score> enteredScoreOf(Learner learner, Work work) {
-        return scoredNameOf(learner).flatMap(name -> scores.find(name, work));
+        boolean isStarter = work == scheme.work()
+                && versions.countedFor(learner)
+                        .filter(version -> !version.hasWork())
+                        .isPresent();
+        return scoredNameOf(learner)
+                .flatMap(name -> scores.find(name, work))
+                .map(score -> isStarter && score.graded() && !score.isFull() ? score.withStarter(true) : score);
     }
 
     private Score scoreOf(Learner learner, Work work) {

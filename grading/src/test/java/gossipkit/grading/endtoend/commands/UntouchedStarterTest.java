@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,35 @@ class UntouchedStarterTest {
         assertThat(top.run(0, List.of("handout/grading/kit", "labs"))).contains("75.0 of 100, mark 0.0");
         top.run(0, List.of("env", "AUTOGRADER_ROOT=" + folder, "source/run_autograder"));
         assertThat(scoreIn("results/results.json")).isZero();
+    }
+
+    @Test
+    @Tag("weekly")
+    void givenTestsInAClonesFirstCommitAreNoWorkInTime() throws Exception {
+        write(
+                "in/HiddenTest.java",
+                "package time; class HiddenTest { " + TEST.formatted("even", "!Years.isOdd(4)") + " }");
+        kit(0, "lab import tested in --starter begun");
+        write("course/course.yaml", "labs: {tested: {deadline: 2020-01-01 12:00 CET, parts: {code: 80, tests: 20}}}");
+        write("clones/ada/Years.java", STARTER);
+        Files.copy(folder.resolve("in/LeapTest.java"), folder.resolve("clones/ada/LeapTest.java"));
+        commitInAdasClone("2019-12-01T10:00:00Z");
+        write("clones/ada/Years.java", SOLUTION);
+        commitInAdasClone("2020-01-05T10:00:00Z");
+
+        assertThat(kit(0, "batch clones --lab tested --no-mutants --jobs 1"))
+                .contains("no mark for ada: no commit in time has any work");
+    }
+
+    private void commitInAdasClone(String time) throws Exception {
+        WorkingFolder clone = new WorkingFolder(folder.resolve("clones/ada"));
+        clone.git("init");
+        clone.git("add .");
+        clone.run(
+                0,
+                List.of(("env GIT_COMMITTER_DATE=" + time + " git -c user.name=A -c user.email=a@uni.example"
+                                + " -c commit.gpgsign=false commit -m Work")
+                        .split(" ")));
     }
 
     private double scoreIn(String file) throws IOException {

@@ -76,7 +76,11 @@ class ProjectHandoutTest {
             assertNothingPrivate(path, Files.readAllBytes(learner.path().resolve(path)));
         }
         assertThat(kit(1, "grade"))
-                .contains("20.0 of 40", "for the untouched starter", "Who pays half?", "only your instructor has its checks")
+                .contains(
+                        "20.0 of 40",
+                        "for the untouched starter",
+                        "Who pays half?",
+                        "only your instructor has its checks")
                 .doesNotContain("passed over");
     }
 

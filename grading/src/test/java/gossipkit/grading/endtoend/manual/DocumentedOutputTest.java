@@ -32,7 +32,8 @@ class DocumentedOutputTest {
     @Tag("long")
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
         String report = kit("grade", "mutant:no-indirect-probe");
-        String failure = Stream.of("not passed: .*?\nmark .*?\n", "  \\S+  FAILED.*?(?=    replay)", "  BROKEN.*?(?=    replay)")
+        String failure = Stream.of(
+                        "not passed: .*?\nmark .*?\n", "  \\S+  FAILED.*?(?=    replay)", "  BROKEN.*?(?=    replay)")
                 .map(part -> Pattern.compile(part, Pattern.DOTALL)
                         .matcher(report)
                         .results()

@@ -91,7 +91,10 @@ class Classroom50Test {
         assertThat(result.get("score").intValue())
                 .isEqualTo(10 * (Labs.of("rumour").passMark() - 1))
                 .isLessThan(sum);
-        assertThat(checkout.resolve("release-body.md")).content().startsWith("# not passed: " + new Points(sum)).contains("the limit without a pass");
+        assertThat(checkout.resolve("release-body.md"))
+                .content()
+                .startsWith("# not passed: " + new Points(sum))
+                .contains("the limit without a pass");
     }
 
     @Test

@@ -348,7 +348,8 @@ class OldCourseTest {
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
     private String regradeClones(String results) throws Exception {
-        String screen = instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL);
+        String screen =
+                instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL);
         assertThat(screen).contains("come from another version");
         return screen;
     }

@@ -106,6 +106,7 @@ class ResultsMigrationTest {
         assertThat(UploadRecord.UPLOADS).filteredOn(before::containsKey).allMatch(new UploadRecord(out)::has);
         if (before.containsKey(Gradebook.IMPORT)) {
             Schemas.assertValid(out.resolve("exports.json"));
+            assertThat(migrated).containsEntry("terms/earlier-gradebook.csv", before.get(Gradebook.IMPORT));
         }
     }
 

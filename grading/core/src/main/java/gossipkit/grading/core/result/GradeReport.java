@@ -271,7 +271,7 @@ public record GradeReport(
 
     /** Whether the work counts as 0. A starter that is a correct solution of all that the course grades does not. */
     public boolean isUntouchedStarter() {
-        if (files.filter(FileSelection::isStarter).isEmpty() || !isOfWholeLab()) {
+        if (files.filter(FileSelection::isStarter).isEmpty() || !isOfWholeLab() || maxScore() == 0) {
             return false;
         }
         // A starter may pass all tests that learners get. It is then correct only if the course drops the real work.

@@ -24,7 +24,7 @@ import java.util.Optional;
 /**
  * Recognises a lab's untouched starter, whatever its comments, layout, package and imports are.
  *
- * @param hashes one for each Java file that learners get to edit
+ * @param hashes one for each class that learners get to edit, and for each given test
  */
 public record StarterCode(List<String> hashes) {
 
@@ -36,9 +36,7 @@ public record StarterCode(List<String> hashes) {
                     Resource.text(StarterCode.class, resource).lines().toList());
         }
         List<String> sources = sourcesIn(kit.exercise(lab));
-        if (lab.isTestsOnly()) {
-            sources.addAll(lab.project().tests(false).values());
-        }
+        sources.addAll(lab.project().tests(false).values());
         // Somebody may have begun to solve a built-in lab in the kit's own folder.
         boolean isStarter = ActiveCourse.owns(lab.id()) || sources.stream().anyMatch(text -> isStub(text, lab));
         return new StarterCode(

@@ -121,7 +121,7 @@ final class VersionContest {
         long most = given.isPresent() ? scores.scheme().late().maxDays().orElseThrow() : clone.daysAllowed();
         return new Notice(
                 Notice.Kind.NO_MARK,
-                "no work came in time: " + work.label() + ", is " + MarkingScheme.lateness(days) + ", and "
+                "no commit in time has any work: " + work.label() + ", is " + MarkingScheme.lateness(days) + ", and "
                         + (most == 0 ? "no late work is accepted" : "the course accepts at most " + most),
                 "to accept it, set until or days in --adjust");
     }

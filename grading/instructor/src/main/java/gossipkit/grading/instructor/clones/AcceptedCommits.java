@@ -69,7 +69,9 @@ final class AcceptedCommits {
         boolean isBackdated = due.lateDays(dated.time()) < day;
         byCode.put(
                 keyOf(commit),
-                isBackdated ? new Listed(dated, day, "whose code you committed again later") : new Listed(commit, day, reason));
+                isBackdated
+                        ? new Listed(dated, day, "whose code you committed again later")
+                        : new Listed(commit, day, reason));
         if (byCode.size() > VERSIONS_MAX) {
             throw new UnusableException("has more than " + VERSIONS_MAX + " versions that may count");
         }
@@ -78,7 +80,8 @@ final class AcceptedCommits {
     /** Adds the commit with the newest code, however late it is, and returns what stands for that code. */
     Listed addNewest() throws IOException {
         Commit newest = commits.lastBefore(Instant.MAX, origin::isPublished).get(0);
-        return byCode.computeIfAbsent(keyOf(newest), first -> new Listed(newest, due.lateDays(newest.time()), "the last one"));
+        return byCode.computeIfAbsent(
+                keyOf(newest), first -> new Listed(newest, due.lateDays(newest.time()), "the last one"));
     }
 
     /** Commits in which the kit finds no code can still differ: one may lack the class, and another have two. */

@@ -50,9 +50,14 @@ final class CodeHistory {
     boolean hasWork(Commit commit) throws IOException {
         if (!workByCommit.containsKey(commit)) {
             boolean isBegun = code.isBegun(commit.id().name(), new CommitTree(git.filesOf(commit)));
-            workByCommit.put(commit, isBegun && !originOf(commit).isByKit());
+            workByCommit.put(commit, isBegun && !isHandedOut(commit));
         }
         return workByCommit.get(commit);
+    }
+
+    /** Whether the kit alone made the code. Its update of a given file in a learner's repository keeps the work. */
+    boolean isHandedOut(Commit commit) throws IOException {
+        return ancestorsOf(originOf(commit)).stream().allMatch(Commit::isByKit);
     }
 
     /**

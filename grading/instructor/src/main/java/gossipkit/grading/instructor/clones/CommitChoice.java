@@ -24,6 +24,7 @@ final class CommitChoice {
     private final Commit head;
     private final DueTime due;
     private final CodeHistory history;
+    private final HandoutCommits handout;
     private final CodeOrigin origin;
     private final AcceptedCommits accepted;
     private final CloneNotices notices;
@@ -37,7 +38,7 @@ final class CommitChoice {
         head = git.head();
         due = repository.due();
         history = new CodeHistory(git, repository.code());
-        HandoutCommits handout = new HandoutCommits(git, history, List.of(head), repository.shared());
+        handout = new HandoutCommits(git, history, List.of(head), repository.shared());
         GradableCommits commits = new GradableCommits(git, head, history, handout);
         origin = new CodeOrigin(repository, commits);
         accepted = new AcceptedCommits(commits, origin, due);
@@ -102,10 +103,23 @@ final class CommitChoice {
                 timeOf(commit),
                 due.lateDays(commit.time()),
                 listed.day(),
-                accepted.all().size() == 1 || history.hasWork(commit),
+                hasWork(commit),
                 origin.mayBeSolution(commit)
                         ? Optional.of("a clone of another team has its code too")
                         : Optional.empty());
+    }
+
+    /** A clone's only version is marked in any case. It matters only whether the kit handed out that very code. */
+    private boolean hasWork(Commit commit) throws IOException {
+        if (accepted.all().size() > 1) {
+            return history.hasWork(commit);
+        }
+        try {
+            return !handout.hasPulledCode(commit) || !history.isHandedOut(commit);
+        } catch (UnusableException lacksHandoutsFiles) {
+            // A blobless clone has only today's files, so these differ from the handout's.
+            return true;
+        }
     }
 
     /** A folder that a learner has sent, or that the instructor has edited, may have code that no commit has. */

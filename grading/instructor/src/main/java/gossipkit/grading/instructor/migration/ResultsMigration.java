@@ -43,6 +43,8 @@ public final class ResultsMigration {
     /** The columns of --adjust that 1.2.0 ignored, so that its users' tables may have notes there. */
     private static final List<String> IGNORED_COLUMNS = List.of("mark", "days", "until");
 
+    private static final String EARLIER_GRADEBOOK = "earlier-gradebook.csv";
+
     private final Path out;
     private final Lab lab;
     private final Work work;
@@ -111,6 +113,7 @@ public final class ResultsMigration {
         }
         UploadRecord uploads = new UploadRecord(out);
         if ((!uploads.exists() || tables.predateUploadRecord()) && mayHaveUploads()) {
+            keepCopyOfGradebook();
             uploads.write();
         }
         Optional<MarkRecord> stored = MarkRecord.read(out);
@@ -131,6 +134,14 @@ public final class ResultsMigration {
         }
         ResultsFormat.write(out);
         return warnings;
+    }
+
+    /** Without a checksum, nobody can tell whether the instructor has edited the file that the next run replaces. */
+    private void keepCopyOfGradebook() {
+        Path gradebook = out.resolve(Gradebook.IMPORT);
+        if (Files.isRegularFile(gradebook) && Files.notExists(options.path().resolve(EARLIER_GRADEBOOK))) {
+            new OutputFolder(options.path()).write(EARLIER_GRADEBOOK, copy -> Files.copy(gradebook, copy));
+        }
     }
 
     /** Only a run with a roster writes files to upload. In any other folder, such files are the instructor's. */

@@ -108,11 +108,12 @@ class ClonesTest {
         commit("bob", 90, LATE);
 
         assertThat(mark(STRICT))
-                .contains("1 notice", "no mark for bob: no work came in time", "set until or days in --adjust");
-        assertThat(marks()).containsExactly("60.0", "", "10.0");
+                .contains(
+                        "1 notice", "no mark for bob: no commit in time has any work", "set until or days in --adjust");
+        assertThat(marks()).containsExactly("60.0", "", "0.0");
         assertThat(mark(STRICT, adjust("name,days,until\nann,,2027-03-02\nbob,1,\n")))
                 .contains("no notices");
-        assertThat(marks()).containsExactly("90.0", "80.0", "10.0");
+        assertThat(marks()).containsExactly("90.0", "80.0", "0.0");
     }
 
     @Test
@@ -123,9 +124,17 @@ class ClonesTest {
         commitAll("ann", EARLY);
         commit("ann", 90, LATE);
 
-        assertThat(mark(STRICT)).contains("no mark for ann: no work came in time");
+        assertThat(mark(STRICT)).contains("no mark for ann: no commit in time has any work");
         assertThat(mark(COURSE)).contains("commits compared: 0.");
         assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    void theCodeThatTheKitHandedOutCountsAsZeroEvenIfItIsNotTodaysStarter() throws Exception {
+        handOut("ann");
+
+        assertThat(mark(STRICT)).contains("no notices", "the untouched starter, which counts as 0");
+        assertThat(marks()).containsExactly("0.0");
     }
 
     @Test
@@ -205,7 +214,7 @@ class ClonesTest {
                 .contains(
                         "0 marks written",
                         "empty: is empty",
-                        "late: no work came in time",
+                        "late: no commit in time has any work",
                         "shallow: is a shallow clone",
                         "borrowed: is a shared clone",
                         "linked: has a link",
@@ -407,9 +416,9 @@ class ClonesTest {
         commitAsKit("ann");
 
         assertThat(mark(COURSE)).contains("so the code counts as the learner's");
-        assertThat(marks()).containsExactly("80.0", "10.0");
+        assertThat(marks()).containsExactly("80.0", "0.0");
         mark(COURSE, "--at-deadline", adjust("name,until\nann,2027-03-09\n"));
-        assertThat(marks()).containsExactly("90.0", "10.0");
+        assertThat(marks()).containsExactly("90.0", "0.0");
     }
 
     @Test
@@ -435,7 +444,7 @@ class ClonesTest {
         }
         mark(COURSE);
 
-        assertThat(marks()).hasSize(10).containsOnly("10.0");
+        assertThat(marks()).hasSize(10).containsOnly("0.0");
     }
 
     @Test
@@ -451,7 +460,7 @@ class ClonesTest {
     @Test
     void aPublishedAnswerThatFiveClonesHaveIsNobodysHandIn() throws Exception {
         publishAnswerTo("ann", "bob", "cy", "dag", "eve");
-        String[] own = {"10.0", "60.0", "100.0", "10.0", "10.0"};
+        String[] own = {"0.0", "60.0", "100.0", "0.0", "0.0"};
 
         assertThat(mark(COURSE)).contains("no notices");
         assertThat(marks()).containsExactly(own);
@@ -508,7 +517,7 @@ class ClonesTest {
 
         assertThat(mark(COURSE, option))
                 .contains("2 notices", "check bob", "check cy", "(other mark: 10.0); mark given: 100.0");
-        assertThat(marks()).containsExactly("90.0", "100.0", "100.0", "10.0", "10.0");
+        assertThat(marks()).containsExactly("90.0", "100.0", "100.0", "0.0", "0.0");
     }
 
     @Test
@@ -761,7 +770,7 @@ class ClonesTest {
         }
 
         assertThat(mark(COURSE)).contains("no notices");
-        assertThat(marks()).hasSize(5).containsOnly("10.0");
+        assertThat(marks()).hasSize(5).containsOnly("0.0");
     }
 
     @Test
@@ -779,7 +788,7 @@ class ClonesTest {
         }
 
         assertThat(mark(STRICT)).contains("no notices");
-        assertThat(marks()).containsExactly("60.0", "10.0", "10.0", "10.0", "10.0");
+        assertThat(marks()).containsExactly("60.0", "0.0", "0.0", "0.0", "0.0");
     }
 
     @Test

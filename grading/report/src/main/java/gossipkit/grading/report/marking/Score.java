@@ -37,6 +37,10 @@ public record Score(
         return new Score(points, maxPoints, result, summand, obstacle, graded, starter);
     }
 
+    public boolean isFull() {
+        return passes(PERCENT);
+    }
+
     boolean passes(int passMark) {
         return obstacle.isEmpty()
                 && points.tenths() * PERCENT >= Points.of(maxPoints).tenths() * passMark;
