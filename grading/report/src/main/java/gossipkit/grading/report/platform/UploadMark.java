@@ -19,7 +19,7 @@ import java.util.Optional;
  * The mark that an autograder platform gives one upload. It uses the same {@link MarkingScheme} as a batch.
  *
  * @param points out of 100
- * @param account the calculation for the learner's report; empty if the mark is just the code's score
+ * @param account the calculation for the learner's report; empty if nothing but the code's score counts
  */
 public record UploadMark(Points points, Feedback account) {
 
@@ -46,8 +46,12 @@ public record UploadMark(Points points, Feedback account) {
             return new UploadMark(Points.ZERO, new Feedback(List.of("no mark: " + refusal.get())));
         }
         Mark mark = scheme.mark(scores::get, terms);
+        if (!mark.adjusted()) {
+            // The report itself shows a limited mark beside its score.
+            return new UploadMark(mark.points(), new Feedback(coverage.omissions()));
+        }
         // The account's first line says "final mark", so it is dropped if the platform omits anything.
-        boolean isFinal = coverage.omissions().isEmpty() && !mark.account().isEmpty();
+        boolean isFinal = coverage.omissions().isEmpty();
         List<String> accountLines =
                 mark.account().stream().skip(isFinal ? 0 : 1).toList();
         Optional<Points> finalMark = Optional.of(mark.points()).filter(any -> isFinal);
