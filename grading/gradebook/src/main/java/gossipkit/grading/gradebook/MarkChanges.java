@@ -95,14 +95,16 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         if (old.submission().isEmpty() && !now.submission().isEmpty()) {
             causes.add("a new submission");
         } else if (factors.isEmpty() || factors.stream().anyMatch(MarkFactor::comesFromGrading)) {
-            changedInputs(old, now).ifPresent(causes::add);
+            changedInputs(old, now, factors.contains(MarkFactor.COMMIT)).ifPresent(causes::add);
         }
         factors.forEach(factor -> causes.add(factor.change(old, now)));
         return causes;
     }
 
-    private static Optional<String> changedInputs(RecordedMark old, RecordedMark now) {
+    /** @param namesCommit whether another commit counts. Its code differs even if the clone has not changed */
+    private static Optional<String> changedInputs(RecordedMark old, RecordedMark now, boolean namesCommit) {
         return Stream.of(Input.values())
+                .filter(input -> !namesCommit || input != Input.CODE && input != Input.TESTS)
                 .filter(input -> old.inputs().containsKey(input) && now.inputs().containsKey(input))
                 .filter(input -> !old.inputs().get(input).equals(now.inputs().get(input)))
                 .map(input -> input.words)
