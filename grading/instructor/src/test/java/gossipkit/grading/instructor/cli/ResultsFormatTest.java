@@ -182,7 +182,7 @@ class ResultsFormatTest {
 
         desk.run(80, "--forget=hidden-seed,anonymous");
 
-        assertThat(desk.out("terms").toFile().list()).containsOnly("lab.txt", "notes.txt");
+        assertThat(desk.out("terms").toFile().list()).containsOnly("earlier-gradebook.csv", "lab.txt", "notes.txt");
     }
 
     @Test
