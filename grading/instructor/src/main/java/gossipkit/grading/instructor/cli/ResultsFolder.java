@@ -59,6 +59,8 @@ record ResultsFolder(Path out, Work work) {
         } else {
             Stream.concat(RECORDS.stream(), reportFolders().stream())
                     .forEach(name -> OwnFiles.require(out.resolve(name), any -> false));
+            // Cached grades may be copied here. Their names are hashes, so they replace nobody's file.
+            OwnFiles.require(out.resolve("kept"), Files::isDirectory);
         }
         // The tables are written last, so a folder of the kit may not have them yet.
         OwnFiles.require(out.resolve(Gradebook.MARKS), file -> isOfKit && OwnFiles.begins(file, HEADER_OF_MARKS));
