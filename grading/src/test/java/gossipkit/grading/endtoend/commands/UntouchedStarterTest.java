@@ -74,6 +74,21 @@ class UntouchedStarterTest {
 
     @Test
     @Tag("weekly")
+    void aStarterThatWasHandedOutIsStillKnownAfterAnEdit() throws Exception {
+        kit(0, "handout handout --lab years");
+        write("begun/Years.java", YEARS.formatted("year == -1"));
+        kit(0, "lab import years in --starter begun --update");
+        write("class/newcomer/Years.java", YEARS.formatted("year == -1"));
+
+        kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
+
+        assertThat(folder.resolve("grades/final.csv"))
+                .content()
+                .contains("idle,idle,75.0,0.0,false", "newcomer,newcomer,75.0,0.0,false", "tried,tried,75.0,75.0,true");
+    }
+
+    @Test
+    @Tag("weekly")
     void aHandoutAndAPackageKnowItToo() throws Exception {
         WorkingFolder top = new WorkingFolder(folder);
         kit(0, "handout handout --lab years");

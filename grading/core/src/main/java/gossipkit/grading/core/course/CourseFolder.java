@@ -67,6 +67,11 @@ public record CourseFolder(Path root) {
         return root.resolve("labs");
     }
 
+    /** The hashes of each starter of that lab that has been handed out. */
+    public Path handedOutStarters(String lab) {
+        return root.resolve(".starters").resolve(lab + ".txt");
+    }
+
     /** Whether the lab's sources lie in Java packages that have its name. An imported project keeps its own. */
     boolean namesPackages(String lab) {
         return !isImported(lab);

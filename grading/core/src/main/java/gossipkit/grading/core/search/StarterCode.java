@@ -3,6 +3,7 @@ package gossipkit.grading.core.search;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceNormalizer;
@@ -16,15 +17,17 @@ import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Recognises a lab's untouched starter, whatever its comments, layout, package and imports are.
  *
- * @param hashes one for each class that learners get to edit, and for each given test
+ * @param hashes one for each class that learners get to edit, and for each given test, also as earlier handouts had them
  */
 public record StarterCode(List<String> hashes) {
 
@@ -35,12 +38,35 @@ public record StarterCode(List<String> hashes) {
             return new StarterCode(
                     Resource.text(StarterCode.class, resource).lines().toList());
         }
-        List<String> sources = sourcesIn(kit.exercise(lab));
+        List<String> sources = new ArrayList<>(sourcesIn(kit.exercise(lab)));
         sources.addAll(lab.project().tests(false).values());
         // Somebody may have begun to solve a built-in lab in the kit's own folder.
         boolean isStarter = ActiveCourse.owns(lab.id()) || sources.stream().anyMatch(text -> isStub(text, lab));
-        return new StarterCode(
-                isStarter ? sources.stream().map(StarterCode::hash).sorted().toList() : List.of());
+        Stream<String> current = isStarter ? sources.stream().map(StarterCode::hash) : Stream.empty();
+        return new StarterCode(Stream.concat(current, handedOut(lab).stream())
+                .distinct()
+                .sorted()
+                .toList());
+    }
+
+    /** Learners keep the starter that they got, so the course must still know it after the instructor edits it. */
+    public static void recordHandout(KitFolder kit, Lab lab) {
+        StarterCode starter = of(kit, lab);
+        if (!starter.hashes.equals(handedOut(lab))) {
+            recordOf(lab).ifPresent(file -> OutputFolder.writeFile(file, starter.text() + "\n"));
+        }
+    }
+
+    private static List<String> handedOut(Lab lab) {
+        return recordOf(lab).filter(Files::exists).stream()
+                .flatMap(file -> contentOf(file).lines())
+                .toList();
+    }
+
+    private static Optional<Path> recordOf(Lab lab) {
+        return ActiveCourse.folder()
+                .filter(course -> ActiveCourse.owns(lab.id()))
+                .map(course -> course.handedOutStarters(lab.id()));
     }
 
     public static String pathInJar(Lab lab) {
@@ -65,17 +91,18 @@ public record StarterCode(List<String> hashes) {
     }
 
     private static List<String> sourcesIn(Path folder) {
-        List<String> sources = new ArrayList<>();
-        for (Path file : CourseFolder.files(folder)) {
-            if (file.toString().endsWith(".java")) {
-                try {
-                    sources.add(TextFile.contentOf(file));
-                } catch (IOException e) {
-                    throw new GraderFault("the starter's file " + file + " cannot be read: " + e.getMessage(), e);
-                }
-            }
+        return CourseFolder.files(folder).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .map(StarterCode::contentOf)
+                .toList();
+    }
+
+    private static String contentOf(Path file) {
+        try {
+            return TextFile.contentOf(file);
+        } catch (IOException e) {
+            throw new GraderFault("the starter's file " + file + " cannot be read: " + e.getMessage(), e);
         }
-        return sources;
     }
 
     private static boolean isStub(String source, Lab lab) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param time when it was handed in; empty if the lab has no deadline
  * @param listedDay the late day that must be accepted for it to count. Code that is committed again keeps its lateDays
  * @param hasWork false for the untouched starter, and if the lab's code is missing
- * @param doubt why the kit cannot tell whether this is the learner's own work
+ * @param doubt why the kit cannot tell whether this version counts, and what the instructor can do
  */
 public record Version(
         Submission code,
@@ -21,4 +21,4 @@ public record Version(
         long lateDays,
         long listedDay,
         boolean hasWork,
-        Optional<String> doubt) {}
+        Optional<Doubt> doubt) {}

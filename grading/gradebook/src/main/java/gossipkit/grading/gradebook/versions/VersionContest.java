@@ -22,7 +22,7 @@ final class VersionContest {
             Comparator.comparing(Mark::points).thenComparing(Mark::passed);
 
     /** An accepted version, with the late days that it costs this learner. */
-    record Entry(Version version, LearnerTerms terms) {
+    record Entry(Version version, LearnerTerms terms, Optional<Doubt> doubt) {
 
         String name() {
             return version.code().name();
@@ -45,7 +45,10 @@ final class VersionContest {
         this.scores = scores;
         for (Version version : clone.all()) {
             clone.lateDaysOf(version, terms)
-                    .map(days -> new Entry(version, termsWith(days)))
+                    .map(days -> new Entry(
+                            version,
+                            termsWith(days),
+                            clone.doubtAbout(version, terms, scores.scheme().late())))
                     .filter(entry -> !scores.scheme().isTooLate(entry.terms))
                     .ifPresentOrElse(entries::add, () -> refused.add(version));
         }
@@ -74,23 +77,25 @@ final class VersionContest {
 
     /** The next version to grade; empty if no other can win. */
     Optional<Version> next(Set<Version> graded) {
-        return entries.stream()
-                .filter(entry -> !graded.contains(entry.version) && mayWin(entry))
+        return contenders()
                 .map(Entry::version)
+                .filter(version -> !graded.contains(version))
                 .findFirst();
     }
 
-    private boolean mayWin(Entry entry) {
-        Mark atBest = markOf(entry).orElseGet(() -> scores.highestMark(entry.terms));
-        return best().flatMap(this::markOf)
-                .map(best -> WORST_FIRST.compare(atBest, best) > 0)
-                .orElse(true);
+    /** The entries that beat the best mark so far, or would if their code were perfect. */
+    private Stream<Entry> contenders() {
+        Optional<Mark> best = best().flatMap(this::markOf);
+        return entries.stream()
+                .filter(entry -> best.isEmpty()
+                        || WORST_FIRST.compare(
+                                        markOf(entry).orElseGet(() -> scores.highestMark(entry.terms)), best.get())
+                                > 0);
     }
 
     private Optional<Entry> best() {
         return entries.stream()
-                .filter(entry ->
-                        entry.version.doubt().isEmpty() && markOf(entry).isPresent())
+                .filter(entry -> entry.doubt.isEmpty() && markOf(entry).isPresent())
                 .min(Comparator.comparing(entry -> markOf(entry).orElseThrow(), WORST_FIRST.reversed()));
     }
 
@@ -109,10 +114,7 @@ final class VersionContest {
             return Optional.of(tooLate(
                     refused.stream().filter(Version::hasWork).findFirst().orElse(clone.newest())));
         }
-        return entries.stream()
-                .filter(this::mayWin)
-                .flatMap(entry -> whyUndecided(entry).stream())
-                .findFirst();
+        return contenders().flatMap(entry -> whyUndecided(entry).stream()).findFirst();
     }
 
     private Notice tooLate(Version work) {
@@ -128,12 +130,11 @@ final class VersionContest {
 
     private Optional<Notice> whyUndecided(Entry entry) {
         String rival = entry.version.label() + ", may give the best mark, but ";
-        return entry.version
-                .doubt()
+        return entry.doubt
                 .map(doubt -> new Notice(
                         Notice.Kind.NO_MARK,
-                        rival + doubt,
-                        "if the authors are one team, use --groups. Otherwise set mark in --adjust",
+                        rival + doubt.reason(),
+                        doubt.remedy(),
                         best().flatMap(this::markOf).map(Mark::points)))
                 .or(() -> scores.whyWithheld(entry.name())
                         .map(why -> new Notice(Notice.Kind.NO_MARK, rival + "has no score: " + why)));

@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -80,6 +81,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
         Handout.Written written = handout.write(folder);
+        recordStarters(labs);
         printFindings(handout, labs);
         terminal.println("handout: " + folder + ", " + written.files() + " files");
         terminal.println(written.commit()
@@ -100,6 +102,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         added.forEach(this::requireStarter);
         HandoutUpdate.Result done = handout.update(earlier);
+        recordStarters(added);
         printFindings(handout, labs);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
@@ -112,6 +115,10 @@ final class HandoutCommand extends Subcommand {
             terminal.println("commit: " + commit);
             terminal.println("Next: git push there. Learners get the update with git pull --no-rebase.");
         });
+    }
+
+    private void recordStarters(List<Lab> labs) {
+        labs.forEach(lab -> StarterCode.recordHandout(equipment.kit(), lab));
     }
 
     private void printFindings(Handout handout, List<Lab> labs) {

@@ -82,7 +82,7 @@ final class KeptOptions {
 
     /** @throws UsageError if no folder keeps such an option, unless it is show-hidden, which each run forgets */
     void forget(String option) {
-        if (!NAMES.contains(option) && !option.equals("show-hidden")) {
+        if (!NAMES.contains(option)) {
             throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
         }
         String stem = option.equals("hidden-seed") ? "seed" : option;

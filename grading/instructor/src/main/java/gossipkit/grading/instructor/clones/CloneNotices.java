@@ -3,14 +3,12 @@ package gossipkit.grading.instructor.clones;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.gradebook.handin.Notice;
-import gossipkit.grading.gradebook.platform.PlatformDate;
 import gossipkit.grading.gradebook.versions.OtherVersion;
 import gossipkit.grading.gradebook.versions.Version;
 import gossipkit.grading.instructor.clones.AcceptedCommits.Listed;
 import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,16 +83,15 @@ record CloneNotices(
         }
     }
 
-    /** Lists the last change of the code that was written on the earliest day, and that git dates later. */
+    /** Lists the last change of the code that was written on the earliest day, and that costs more late days now. */
     private void checkRedated(List<Commit> late) throws IOException {
         List<Commit> redated = late.stream()
-                .filter(commit -> !commit.isByKit()
-                        && due.lateDays(commit.written()) < due.lateDays(commit.time())
-                        && due.lateDays(commit.written()) <= repository.daysAllowed())
+                .filter(commit -> due.lateDays(commit.written()) < due.lateDays(commit.time())
+                        && due.lateDays(commit.time()) <= repository.daysAllowed())
                 .sorted(Comparator.comparing(commit -> due.lateDays(commit.written())))
                 .toList();
         for (Commit commit : redated) {
-            if (history.changesCode(commit)) {
+            if (origin.isOwnChange(commit)) {
                 String cause = commit.kind() == Commit.Kind.MISDATED
                         ? ", but follows a commit with a later date"
                         : ", and probably rebased or amended";
@@ -118,8 +115,7 @@ record CloneNotices(
     }
 
     private Notice extensionNotice(String text, String condition, Commit commit) {
-        String time = PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
-        return new Notice(Notice.Kind.HAND_IN, text, condition + ", set until in --adjust to " + time);
+        return new Notice(Notice.Kind.HAND_IN, text, condition + ", " + due.extensionTo(commit));
     }
 
     /** Lists the learner's earlier work beside each version that counts although it may be somebody else's. */

@@ -62,6 +62,11 @@ final class CodeOrigin {
         return true;
     }
 
+    /** Whether a person changed the code in this commit, and nothing suggests that it was the instructor. */
+    boolean isOwnChange(Commit commit) throws IOException {
+        return commit.isEdit() && history.changesCode(commit) && !mayBeSolution(commit);
+    }
+
     /** Why the commit's code may not be the learner's own, if there is such a sign. */
     Optional<String> doubtAbout(Commit commit) throws IOException {
         if (isShared(commit)) {

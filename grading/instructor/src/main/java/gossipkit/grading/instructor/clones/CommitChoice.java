@@ -2,22 +2,29 @@ package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.versions.CloneVersions;
+import gossipkit.grading.gradebook.versions.Doubt;
 import gossipkit.grading.gradebook.versions.Version;
 import gossipkit.grading.instructor.clones.AcceptedCommits.Listed;
 import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds the versions of a clone among which the gradebook chooses, and dates them. */
 final class CommitChoice {
 
     private static final int LATE_COMMITS_MAX = 20_000;
+
+    private static final Doubt SHARED = new Doubt(
+            "a clone of another team has its code too",
+            "if the authors are one team, use --groups. Otherwise set mark in --adjust");
 
     private final ClonedSubmission repository;
     private final GitHistory git;
@@ -60,8 +67,9 @@ final class CommitChoice {
         }
         notices.checkAuthorship(versions);
         notices.check(newest.commit(), late);
-        return withFolder(
-                new CloneVersions(List.copyOf(versions.values()), versions.get(newest), repository.daysAllowed()));
+        List<Version> all = new ArrayList<>(versions.values());
+        all.addAll(rebasedVersions(late));
+        return withFolder(new CloneVersions(all, versions.get(newest), repository.daysAllowed()));
     }
 
     private List<Commit> lateCommits() throws IOException {
@@ -104,9 +112,38 @@ final class CommitChoice {
                 due.lateDays(commit.time()),
                 listed.day(),
                 hasWork(commit),
-                origin.mayBeSolution(commit)
-                        ? Optional.of("a clone of another team has its code too")
-                        : Optional.empty());
+                origin.mayBeSolution(commit) ? Optional.of(SHARED) : Optional.empty());
+    }
+
+    /**
+     * For each accepted day, the last code that was first written then, but that git dates after all accepted days.
+     * Only the instructor can tell a late rebase from late work in an amended commit.
+     */
+    private Collection<Version> rebasedVersions(List<Commit> late) throws IOException {
+        Map<Long, Version> byDay = new TreeMap<>();
+        for (Commit commit : late) {
+            long day = due.lateDays(commit.written());
+            if (repository.typedDays().isEmpty()
+                    && day <= repository.daysAllowed()
+                    && due.lateDays(commit.time()) > repository.daysAllowed()
+                    && !byDay.containsKey(day)
+                    && origin.isOwnChange(commit)) {
+                Doubt doubt = new Doubt(
+                        "git dates it too late, as after a rebase or an amendment",
+                        "to accept it, " + due.extensionTo(commit) + ". Otherwise set mark");
+                byDay.put(
+                        day,
+                        new Version(
+                                repository.snapshot(commit),
+                                due.text(commit) + ", first written on " + due.text(commit.written()),
+                                Optional.of(due.local(commit.written())),
+                                day,
+                                day,
+                                history.hasWork(commit),
+                                Optional.of(doubt)));
+            }
+        }
+        return byDay.values();
     }
 
     /** A clone's only version is marked in any case. It matters only whether the kit handed out that very code. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,12 @@ record DueTime(Optional<Deadline> deadline, LatePolicy policy, Optional<LocalDat
     String text(Instant time) {
         return PlatformDate.text(local(time)) + " "
                 + deadline.map(Deadline::zone).orElse("UTC");
+    }
+
+    /** Says how to accept the commit as in time. */
+    String extensionTo(Commit commit) {
+        return "set until in --adjust to "
+                + PlatformDate.text(local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
     }
 
     LocalDateTime local(Instant time) {

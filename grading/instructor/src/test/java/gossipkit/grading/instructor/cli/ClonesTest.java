@@ -348,8 +348,37 @@ class ClonesTest {
 
         assertThat(mark(COURSE)).contains(dates);
         assertThat(marks()).containsExactly("80.0");
-        assertThat(mark(COURSE, "--at-deadline")).contains(dates);
-        assertThat(marks()).containsExactly("10.0");
+    }
+
+    @Test
+    void punctualWorkThatALateRebaseWouldLoseLeavesNoMarkUntilItIsAccepted() throws Exception {
+        workOnABranch("ann");
+        write("ann/README.md", "A partner's late note");
+        commitAll("ann", LATE);
+        git("ann", LATER, "rebase", "HEAD", "work");
+        commit("bob", 90, EARLY);
+        commit("bob", 60, IN_TIME);
+        git("bob", LATER, "rebase", "--force-rebase", "HEAD~");
+
+        assertThat(mark(STRICT))
+                .contains("no mark for ann", "first written on 2027-03-01 23:59:59 CET")
+                .contains("set until in --adjust to 2027-03-04 11:00", "(other mark: 10.0)");
+        assertThat(marks()).containsExactly("", "90.0");
+        assertThat(mark(STRICT, adjust("name,until\nann,2027-03-04 11:00\n"))).contains("no notices");
+        assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STRICT, COURSE})
+    void daysForLateWorkGiveNoMarkToBetterCodeThatCameMuchLater(String course) throws Exception {
+        for (String name : List.of("ann", "bob", "cy", "dag")) {
+            commit(name, 60, name.equals("dag") ? IN_TIME : LATE);
+            commit(name, name.equals("bob") ? 40 : 100, "2027-03-20T10:00:00Z");
+        }
+
+        assertThat(mark(course, adjust("name,days\nann,1\nbob,1\ncy,0\ndag,1\n")))
+                .contains("1 notice", "no mark for ann", "may be meant for earlier work", "(other mark: 50.0)");
+        assertThat(marks()).containsExactly("", "50.0", "100.0", "90.0");
     }
 
     @Test

@@ -65,8 +65,7 @@ class RememberedOptionsTest {
                 .contains("using --hint (3)", "graded now: 0", "last run: 0")
                 .doesNotContain("show-hidden");
         assertThat(folder.resolve("in-grades/class.json")).content().doesNotContain("noether");
-        assertThat(batch("--isolation=none", "--forget=hint,show-hidden,anonymous"))
-                .containsOnlyOnce("using --");
+        assertThat(batch("--isolation=none", "--forget=hint,anonymous")).containsOnlyOnce("using --");
         assertThat(folder.resolve("in-grades/class.json")).content().contains("noether");
         assertThat(folder.resolve("in-grades/terms").toFile().list()).containsOnly("lab.txt", "seed.txt");
     }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.instructor.cli.StoredScores;
 import gossipkit.grading.instructor.cli.term.MarkModel.Evidence;
+import gossipkit.grading.instructor.cli.term.Term.Rebase;
 import gossipkit.grading.instructor.cli.term.Term.Rival;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
@@ -175,6 +176,9 @@ final class GitSite implements Site {
             // A rebase keeps the author's date.
             case 1 -> {
                 rebased.computeIfAbsent(team.number(), first -> new TreeSet<>()).add(upload.score());
+                if (isNew) {
+                    team.rebases().add(new Rebase(upload, time.minusHours(20)));
+                }
                 yield git.commit(source, time.minusHours(20), time, head);
             }
             // A partner's rival change, which the merge discards.

@@ -167,7 +167,7 @@ final class GitTerm {
         Student student = new Student(
                 "",
                 0,
-                new Team("", 0, new ArrayList<>(), commits, works.get(story).rivals()));
+                new Team("", 0, new ArrayList<>(), commits, works.get(story).rivals(), List.of()));
         student.team.members().add(student);
         cells.forEach(cell -> cell.applyTo(student, model));
         return model.of(student).mark();

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.cli.term;
 
 import gossipkit.grading.instructor.cli.term.Course.Late;
+import gossipkit.grading.instructor.cli.term.Term.Rebase;
 import gossipkit.grading.instructor.cli.term.Term.Rival;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
@@ -9,9 +10,11 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * The rules of GRADEBOOKS.md and SUBMISSIONS.md. It knows no platform, and uses no code of the kit.
@@ -53,9 +56,14 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     Expected of(Student student) {
-        List<Version> accepted = accepted(student);
+        List<Version> doubted = doubted(student);
+        List<Version> accepted = new ArrayList<>(accepted(student));
+        if (hasCodeBeyondDays(student)) {
+            accepted.removeAll(doubted);
+        }
         List<Version> best = accepted.stream()
                 .filter(one -> accepted.stream().noneMatch(other -> beats(student, other, one)))
+                .filter(one -> doubted.stream().noneMatch(other -> gains(student, other, one)))
                 .distinct()
                 .toList();
         Optional<Mark> mark = student.mark
@@ -75,9 +83,53 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     private boolean beats(Student student, Version one, Version other) {
+        return gains(student, one, other) || !gains(student, other, one) && one.lateDays < other.lateDays;
+    }
+
+    private boolean gains(Student student, Version one, Version other) {
         Comparator<Mark> byMark = Comparator.comparing(Mark::tenths).thenComparing(Mark::passed);
-        int order = byMark.compare(mark(student, one), mark(student, other));
-        return order > 0 || order == 0 && one.lateDays < other.lateDays;
+        return byMark.compare(mark(student, one), mark(student, other)) > 0;
+    }
+
+    /** The commits that leave no mark if they would gain. */
+    private List<Version> doubted(Student student) {
+        Team team = student.team;
+        if (hasCodeBeyondDays(student)) {
+            return List.of(new Version(team.last().score(), student.days.orElseThrow()));
+        }
+        NavigableMap<Integer, Version> lastOfDay = new TreeMap<>();
+        for (Rebase rebase : team.rebases()) {
+            int day = dayOf(team, rebase.written());
+            if (day <= daysAllowed() && dayOf(team, rebase.commit().time()) > daysAllowed()) {
+                lastOfDay.put(day, new Version(rebase.commit().score(), day));
+            }
+        }
+        boolean isDecided = team.members().stream().anyMatch(member -> member.days.isPresent());
+        return isDecided ? List.of() : List.copyOf(lastOfDay.values());
+    }
+
+    /** Whether only the learner's days accept the newest code, although other late work is accepted. */
+    private boolean hasCodeBeyondDays(Student student) {
+        Team team = student.team;
+        int given = student.days.orElse(0);
+        IntPredicate earnsPoints = day -> day <= given || day <= daysAllowed() && day * late().perDay() < 100;
+        Map<Integer, Integer> firstDayOfScore = new TreeMap<>();
+        lastOfEachDay(team).forEach((day, commit) -> firstDayOfScore.putIfAbsent(commit.score(), day));
+        return evidence == Evidence.COMMITS
+                && given > 0
+                && given <= maxDays()
+                && !earnsPoints.test(firstDayOfScore.get(team.last().score()))
+                && firstDayOfScore.values().stream().anyMatch(day -> day > 0 && earnsPoints.test(day));
+    }
+
+    private NavigableMap<Integer, Upload> lastOfEachDay(Team team) {
+        NavigableMap<Integer, Upload> lastOfDay = new TreeMap<>();
+        team.uploads().forEach(commit -> lastOfDay.put(dayOf(team, commit.time()), commit));
+        return lastOfDay;
+    }
+
+    private int daysAllowed() {
+        return acceptsLateCommits() ? maxDays() : 0;
     }
 
     /** Work that passes is not limited, even if it owes the pass to another part or to the teacher's points. */
@@ -114,10 +166,9 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
      */
     private List<Version> commits(Student student) {
         Team team = student.team;
-        NavigableMap<Integer, Upload> lastOfDay = new TreeMap<>();
-        team.uploads().forEach(commit -> lastOfDay.put(dayOf(team, commit.time()), commit));
-        int lastDay = Math.max(acceptsLateCommits() ? maxDays() : 0, student.days.orElse(0));
-        List<Upload> commits = new ArrayList<>(lastOfDay.headMap(lastDay, true).values());
+        int lastDay = Math.max(daysAllowed(), student.days.orElse(0));
+        List<Upload> commits =
+                new ArrayList<>(lastOfEachDay(team).headMap(lastDay, true).values());
         for (Rival rival : team.rivals()) {
             int day = dayOf(team, rival.commit().time());
             if (day <= lastDay && day < dayOf(team, rival.merged())) {

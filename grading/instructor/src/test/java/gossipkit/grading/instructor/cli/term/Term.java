@@ -44,8 +44,17 @@ final class Term {
     /** The last commit of a git branch whose code a merge has discarded. */
     record Rival(Upload commit, LocalDateTime merged) {}
 
+    /** A change of the code that git dates later than it was written. */
+    record Rebase(Upload commit, LocalDateTime written) {}
+
     /** A learner who works alone is a team of one, without a name. */
-    record Team(String name, int number, List<Student> members, List<Upload> uploads, List<Rival> rivals) {
+    record Team(
+            String name,
+            int number,
+            List<Student> members,
+            List<Upload> uploads,
+            List<Rival> rivals,
+            List<Rebase> rebases) {
         Upload last() {
             return uploads.get(uploads.size() - 1);
         }
@@ -117,7 +126,8 @@ final class Term {
     }
 
     private Team addTeam(String name, String... members) {
-        Team team = new Team(name, 700 + teams.size(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Team team = new Team(
+                name, 700 + teams.size(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         teams.add(team);
         for (String member : members) {
             Student student = new Student(member, 50_100 + everybody.size(), team);
