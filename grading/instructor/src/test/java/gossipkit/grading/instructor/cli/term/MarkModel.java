@@ -83,7 +83,8 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     private boolean beats(Student student, Version one, Version other) {
-        return gains(student, one, other) || !gains(student, other, one) && one.lateDays < other.lateDays;
+        boolean winsTie = one.lateDays < other.lateDays && one.score != Upload.STARTER;
+        return gains(student, one, other) || winsTie && !gains(student, other, one);
     }
 
     private boolean gains(Student student, Version one, Version other) {
