@@ -255,6 +255,20 @@ class HostileFilesTest {
     }
 
     @Test
+    void codeAtTheLimitsOfJavacAndTheJvm() throws IOException {
+        submission("limits");
+        String members = "int chain(int x) { " + "if (x < 0) return 0; else ".repeat(3_000)
+                + "return 1; } void loops(int x, int sum) { " + "for (int i = 0; i < x; i++) sum += i;".repeat(3_500)
+                + "}";
+        file(PROTOCOL, protocol().replaceFirst("}\\s*$", members + "}"));
+        assertGraded(folder);
+
+        file("Sum.java", HEAD + "class Sum { static int sum; void add() { " + "sum++;".repeat(8_000) + "} }");
+        use("Sum");
+        assertRefused(folder, Verdict.GRADER_ERROR, "no room for its own code");
+    }
+
+    @Test
     void aSumOfTwentyThousandTerms() throws IOException {
         submission("sum");
         String sum = IntStream.range(0, 20_000).mapToObj(n -> "x").collect(Collectors.joining(" + "));

@@ -81,6 +81,15 @@ public final class Javac {
                     "this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
         }
         sources.lab().java().requireAvailable();
+        return DeepStack.call(() -> compileHere(sources, world, inspection, messages));
+    }
+
+    private SortedMap<String, byte[]> compileHere(
+            SubjectSources sources,
+            IOFunction<StandardJavaFileManager, MemoryFiles> world,
+            Inspection inspection,
+            CompilerMessages messages)
+            throws Ungradable {
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8)) {
             return compileIn(sources, world.apply(files), inspection, messages);
@@ -99,6 +108,7 @@ public final class Javac {
         all.addAll(sources.lab().java().compilerOptions());
         JavacTask task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, messages, all, null, texts);
         Iterable<? extends CompilationUnitTree> units = task.parse();
+        units.forEach(DeepStack::requireRoomFor);
         stopAtErrors(sources, messages);
         inspection.inspect(units);
         task.analyze();

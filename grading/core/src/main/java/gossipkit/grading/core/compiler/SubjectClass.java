@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.NoRoomError;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
@@ -13,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** Loads a compiled subject, without running any of it, and checks that its class can be used. */
 public final class SubjectClass {
+
+    /** The kit rewrites a class when it is loaded. A larger one may then not fit, which must not fail a check. */
+    private static final int SURELY_FITS_BYTES = 10_000;
 
     private final CompiledSubject subject;
     private final Part part;
@@ -51,7 +55,15 @@ public final class SubjectClass {
     private Class<?> find() throws Ungradable {
         require(subject.classes().containsKey(name), part.file() + " declares no class " + part.className());
         try {
-            return Class.forName(name, false, new SubmissionLoader(subject.classes(), part.type()));
+            SubmissionLoader loader = new SubmissionLoader(subject.classes(), part.type());
+            for (String helper : subject.classes().keySet()) {
+                if (subject.classes().get(helper).length > SURELY_FITS_BYTES) {
+                    Class.forName(helper, false, loader);
+                }
+            }
+            return Class.forName(name, false, loader);
+        } catch (NoRoomError e) {
+            throw new Ungradable(Verdict.GRADER_ERROR, subject.name(), e.getMessage());
         } catch (ClassNotFoundException | LinkageError e) {
             throw notFound("class " + name + " cannot be loaded: " + e);
         }

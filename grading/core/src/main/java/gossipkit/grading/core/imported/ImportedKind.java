@@ -18,6 +18,7 @@ import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.NoRoomError;
 import gossipkit.tests.purity.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,12 +145,12 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
         try {
             classes.replaceAll((name, bytes) -> simulated.in(bytes));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
-            throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
+            throw tooLarge(compiled, e);
         }
         LabLibraries libraries = LabLibraries.of(lab);
         SortedMap<String, byte[]> gated = SimulatedEffects.gate(lab).rewrite(libraries.addedTo(classes));
         gated.keySet().removeIf(name -> libraries.has(name) && !classes.containsKey(name));
-        return compiled.with(gated);
+        return new ForbiddenSignatures(gated).explainedIn(compiled.with(gated));
     }
 
     @Override
@@ -163,7 +164,11 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
         try {
             return new LinkedSubject(compiled, Optional.empty());
         } catch (MethodTooLargeException | ClassTooLargeException e) {
-            throw new Ungradable(Verdict.NOT_FOUND, compiled.name(), e.getMessage() + ": split it");
+            throw tooLarge(compiled, e);
         }
+    }
+
+    private static Ungradable tooLarge(CompiledSubject compiled, RuntimeException cause) {
+        return new Ungradable(Verdict.GRADER_ERROR, compiled.name(), new NoRoomError(cause).getMessage());
     }
 }

@@ -9,6 +9,7 @@ import gossipkit.tests.Check;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -84,13 +85,17 @@ public final class Instrumentation {
 
     /** Makes a test class report its calls to the {@link CallMeter}, and take its seeds from {@link CheckRunner}. */
     public static byte[] metered(byte[] classFile) {
+        return CountedClass.sparingLargeMethods(hasRoom -> metered(classFile, hasRoom));
+    }
+
+    private static byte[] metered(byte[] classFile, Predicate<MethodNode> hasRoom) {
         return ClassFiles.edited(
                 classFile,
                 type -> type.methods.forEach(method -> {
                     // Removes @Check, which would give a property another seed, but only in the grader's process.
                     Optional.ofNullable(method.visibleAnnotations)
                             .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
-                    reportCalls(method.instructions, type.sourceFile);
+                    reportCalls(method.instructions, type.sourceFile, hasRoom.test(method));
                     if (isTest(method)) {
                         reportEntryAndExit(method.instructions);
                     }
@@ -114,15 +119,18 @@ public final class Instrumentation {
         code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beginMethod", "()V"));
     }
 
-    private static void reportCalls(InsnList code, String file) {
+    private static void reportCalls(InsnList code, String file, boolean hasRoom) {
         int line = 0;
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof LineNumberNode number) {
                 line = number.line;
             } else if (instruction instanceof MethodInsnNode call && !call.name.equals("valueOf")) {
-                code.insertBefore(call, new LdcInsnNode(file + ":" + line));
-                code.insertBefore(
-                        call, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeCall", "(Ljava/lang/String;)V"));
+                if (hasRoom) {
+                    code.insertBefore(call, new LdcInsnNode(file + ":" + line));
+                    code.insertBefore(
+                            call,
+                            new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeCall", "(Ljava/lang/String;)V"));
+                }
                 if (call.owner.equals("gossipkit/tests/Subject") && call.name.startsWith("seed")) {
                     call.owner = Type.getInternalName(CheckRunner.class);
                 }
@@ -132,18 +140,22 @@ public final class Instrumentation {
 
     /** Makes a submission's class count its steps, and report what it throws. */
     public static byte[] counted(byte[] classFile) {
+        return CountedClass.sparingLargeMethods(hasRoom -> counted(classFile, hasRoom));
+    }
+
+    private static byte[] counted(byte[] classFile, Predicate<MethodNode> hasRoom) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(new EqualsGuard(type), ClassReader.EXPAND_FRAMES);
         forEachInstruction(type, (method, instruction) -> {
             // A test engine calls toString for its own messages, and tolerates an exception there.
-            if (instruction.getOpcode() == Opcodes.ATHROW && !method.name.equals("toString")) {
+            if (instruction.getOpcode() == Opcodes.ATHROW && !method.name.equals("toString") && hasRoom.test(method)) {
                 method.instructions.insertBefore(instruction, new InsnNode(Opcodes.DUP));
                 method.instructions.insertBefore(
                         instruction,
                         new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeThrow", "(Ljava/lang/Throwable;)V"));
             }
         });
-        return CountedClass.keepingMembers(type);
+        return CountedClass.keepingMembers(type, hasRoom);
     }
 
     private static void forEachInstruction(ClassNode type, BiConsumer<MethodNode, AbstractInsnNode> action) {

@@ -1,11 +1,16 @@
 package gossipkit.grading.remote.host;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
@@ -23,7 +28,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 
-/** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
+/**
+ * Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. A method that would
+ * then exceed the JVM's 64 KB stays as it is, so only the limits of time stop its loops.
+ */
 public final class CountedClass {
 
     private CountedClass() {}
@@ -32,34 +40,55 @@ public final class CountedClass {
      * The same class, which counts and uses the {@link StandIns}.
      *
      * @param unshared the fields that each member is to have for itself
-     * @throws ClassFormatError if it is too large for that, or no class file
+     * @throws NoRoomError if it is too large for that
+     * @throws ClassFormatError if it is no class file
      */
     static byte[] of(byte[] classFile, StateFields unshared) {
         try {
-            ClassNode original = new ClassNode();
-            new ClassReader(classFile).accept(original, 0);
-            ClassNode changed = new ClassNode();
-            original.accept(new UnsharedClass(original, unshared, StandIns.usedIn(changed, true)));
-            return counted(changed, new ClassWriter(0), CountedClass::callOfSteps);
-        } catch (MethodTooLargeException e) {
-            throw new ClassFormatError("the method " + e.getMethodName() + " is too large");
+            return sparingLargeMethods(hasRoom -> {
+                ClassNode original = new ClassNode();
+                new ClassReader(classFile).accept(original, 0);
+                ClassNode changed = new ClassNode();
+                original.accept(new UnsharedClass(original, unshared, StandIns.usedIn(changed, true)));
+                return counted(changed, hasRoom, new ClassWriter(0), CountedClass::callOfSteps);
+            });
+        } catch (MethodTooLargeException | ClassTooLargeException e) {
+            throw new NoRoomError(e);
         } catch (RuntimeException e) {
             throw new ClassFormatError("this is no class file that the kit can read: " + e);
         }
     }
 
+    /** Repeats a rewriting until it fits. The rewriting is told which methods have room for more code. */
+    public static byte[] sparingLargeMethods(Function<Predicate<MethodNode>, byte[]> rewriting) {
+        Set<String> full = new HashSet<>();
+        while (true) {
+            try {
+                return rewriting.apply(method -> !full.contains(method.name + method.desc));
+            } catch (MethodTooLargeException e) {
+                if (!full.add(e.getMethodName() + e.getDescriptor())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Rewrites a class that tests may inspect by reflection: it gets neither a field nor a {@code hashCode()}. */
-    public static byte[] keepingMembers(ClassNode original) {
+    public static byte[] keepingMembers(ClassNode original, Predicate<MethodNode> hasRoom) {
         ClassNode changed = new ClassNode();
         original.accept(StandIns.usedIn(changed, false));
         return counted(
-                changed, new ClassWriter(ClassWriter.COMPUTE_MAXS), () -> PausableSteps.instruction(changed.version));
+                changed,
+                hasRoom,
+                new ClassWriter(ClassWriter.COMPUTE_MAXS),
+                () -> PausableSteps.instruction(changed.version));
     }
 
-    private static byte[] counted(ClassNode type, ClassWriter writer, Supplier<AbstractInsnNode> counter) {
+    private static byte[] counted(
+            ClassNode type, Predicate<MethodNode> hasRoom, ClassWriter writer, Supplier<AbstractInsnNode> counter) {
         for (int number = 0; number < type.methods.size(); number++) {
             MethodNode method = type.methods.get(number);
-            if (method.instructions.size() > 0) {
+            if (method.instructions.size() > 0 && hasRoom.test(method)) {
                 addCounting(method.instructions, StepSite.ofMethod(type.name, method.name, number), counter);
                 showArgumentsFromStart(method);
                 method.maxStack++;

@@ -153,6 +153,13 @@ public final class CallMeter {
         }
     }
 
+    /** Fails the test for that reason, whatever it catches. A test calls this in place of a call that cannot work. */
+    public static void fail(String reason) {
+        AssertionError failure = new AssertionError(reason);
+        stop(failure);
+        throw failure;
+    }
+
     /** The trace stays empty unless the submission's classes are traced. */
     CallTrace trace() {
         return trace;
