@@ -218,14 +218,22 @@ final class CompiledExercise {
         try {
             return JavaText.analyze(used, libraries.jars(), release);
         } catch (UsageError notCompiled) {
-            BuildFile build = buildFile().orElseThrow(() -> notCompiled);
+            BuildFile build = buildFile().orElseThrow(() -> withCause(notCompiled));
             try {
                 libraries.require(build.dependencies());
             } catch (UsageError notFetched) {
                 throw new UsageError(notCompiled.getMessage() + "\n" + notFetched.getMessage(), notFetched);
             }
-            return JavaText.analyze(used, libraries.jars(), release);
         }
+        try {
+            return JavaText.analyze(used, libraries.jars(), release);
+        } catch (UsageError notCompiled) {
+            throw withCause(notCompiled);
+        }
+    }
+
+    private UsageError withCause(UsageError notCompiled) {
+        return NewerJunit.explain(notCompiled, folder).orElse(notCompiled);
     }
 
     /** The build file in the nearest folder above the tests. */

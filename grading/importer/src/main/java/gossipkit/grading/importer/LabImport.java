@@ -37,6 +37,7 @@ public final class LabImport {
     private final CourseFolder course;
     private final String lab;
     private final Path target;
+    private final LabBackups backups;
     private final JavaRelease release;
     private final Consumer<String> progress;
 
@@ -50,6 +51,7 @@ public final class LabImport {
         this.course = course;
         this.lab = lab;
         this.target = course.labs().resolve(lab);
+        this.backups = new LabBackups(target);
         String settings = Files.exists(course.settings()) ? TextFile.read(course.settings()) : "";
         this.release = new JavaSetting(course.settings().toString(), settings).of(lab);
         this.progress = progress;
@@ -91,7 +93,7 @@ public final class LabImport {
             ImportSummary summary = completeDraft(draft, staging, options, earlier);
             String text = earlier.exists()
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
-                            + new LabChanges(earlier, draft, summary.checks()).text(staging, backup())
+                            + new LabChanges(earlier, draft, summary.checks()).text(staging, backups.newest())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
             if (earlier.exists() && options.includeDisabled()) {
                 text +=
@@ -197,7 +199,10 @@ public final class LabImport {
             draft.writeCard(folder);
             return trial(ProjectBuild.lab(sourcesIn(folder), release), draft, folder);
         } catch (UsageError failed) {
-            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
+            UsageError explained = NewerJunit.explain(
+                            failed, draft.roles().exercise().folder())
+                    .orElse(failed);
+            throw new UsageError(explained.getMessage() + ImportSummary.possibleCauses(draft), failed);
         }
     }
 
@@ -231,11 +236,6 @@ public final class LabImport {
         draft.writeCard(folder);
     }
 
-    /** A course ignores a folder whose name begins with a dot. */
-    private Path backup() {
-        return course.labs().resolve("." + lab + "-before-update");
-    }
-
     /** Copies the finished lab into the course, whole or not at all. An existing lab becomes the backup. */
     private void install(Path tried) throws IOException {
         Path labs = Files.createDirectories(course.labs());
@@ -244,14 +244,13 @@ public final class LabImport {
             CodeSources.write(CodeSources.contents(tried, path -> true), whole);
             boolean replaces = Files.exists(target);
             if (replaces) {
-                new TemporaryFolder(backup()).close(); // Deletes an older backup.
-                Files.move(target, backup());
+                backups.moveLabHere();
             }
             try {
                 Files.move(whole, target);
             } finally {
                 if (replaces && !Files.exists(target)) {
-                    Files.move(backup(), target);
+                    Files.move(backups.newest(), target);
                 }
             }
         }

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.ForbiddenSignatures;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -176,6 +177,14 @@ public final class LabTrial {
             }
         }
         checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
+        if (!problems.isEmpty()) {
+            // A test may also reach such a member by reflection, or override it.
+            new ForbiddenSignatures(reference.classes().classes())
+                    .reasons().stream()
+                            .filter(reason -> problems.stream().noneMatch(problem -> problem.contains(reason)))
+                            .toList()
+                            .forEach(problems::add);
+        }
         if (!problems.isEmpty() && failuresPassAlone) {
             throw new InterferingTests(problems);
         } else if (!problems.isEmpty()) {

@@ -33,6 +33,14 @@ final class LogicDetector {
                         .anyMatch(node -> hasLogic(node, isException(type))));
     }
 
+    /** Whether the file writes out a method such as {@code equals}. */
+    static boolean hasBoilerplate(JavaText source) {
+        return source.nodes().stream()
+                .anyMatch(path -> path.getLeaf() instanceof MethodTree method
+                        && method.getBody() != null
+                        && BOILERPLATE.contains(method.getName().toString()));
+    }
+
     static boolean isException(JavaText source) {
         return source.types().stream().allMatch(LogicDetector::isException);
     }

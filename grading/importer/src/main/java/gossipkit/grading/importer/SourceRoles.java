@@ -34,6 +34,7 @@ final class SourceRoles {
     private final List<ExerciseSource> named; // by --class
     private final Map<ExerciseSource, FileRole> roles = new HashMap<>();
     private final List<ExerciseSource> written;
+    private final TestedClasses testedClasses;
     private final HiddenTestHints hints;
     private final HiddenTests hidden;
 
@@ -46,6 +47,7 @@ final class SourceRoles {
         this.folder = exercise.folder();
         this.earlier = earlier;
         this.options = options;
+        testedClasses = new TestedClasses(exercise);
         named = exercise.named(options.classes());
         assign(named, FileRole.LEARNER);
         assign(exercise.named(options.given()), FileRole.GIVEN);
@@ -184,7 +186,7 @@ final class SourceRoles {
         if (!exercise.hasLogic(source)
                 || isSurelyInStarter(source)
                 || isPartOfStartersProgram(source)
-                || hasOwnTests(source) && !hasNamesake(source)) {
+                || testedClasses.isInNameOfTest(source) && !hasNamesake(source)) {
             return false;
         }
         if (folder.isTestCode(source) && source.name().matches(".*(Oracle|Solution).*")) {
@@ -285,22 +287,15 @@ final class SourceRoles {
         } else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
             return FileRole.GIVEN;
         }
-        boolean isClass = exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS);
-        return exercise.hasLogic(source) || hasOwnTests(source) && isClass ? FileRole.LEARNER : FileRole.GIVEN;
+        return exercise.hasLogic(source) || testedClasses.contain(source) ? FileRole.LEARNER : FileRole.GIVEN;
     }
 
     /** A class that is missing from a starter with other classes may serve only the private tests. */
     private boolean isToBeTested(ExerciseSource source) {
         return named.isEmpty()
-                && (exercise.hasLogic(source) || hasOwnTests(source))
+                && (exercise.hasLogic(source) || testedClasses.isInNameOfTest(source) || testedClasses.contain(source))
                 && (folder.inStarter(source).isPresent()
                         || folder.starter().stream().allMatch(folder::isTestCode));
-    }
-
-    private boolean hasOwnTests(ExerciseSource source) {
-        return exercise.used().stream()
-                .anyMatch(test -> test != source
-                        && test.name().replaceFirst("^Test|Tests?$", "").equals(source.name()));
     }
 
     boolean isPublishedByOption(ExerciseSource source) {

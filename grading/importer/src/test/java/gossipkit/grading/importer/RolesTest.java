@@ -156,6 +156,21 @@ class RolesTest {
         assertThat(built(lab).roles()).containsEntry("src/Fee.java", FileRole.LEARNER);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        class Fare { public String toString() { return "x"; } }  | @Test void text() { new Fare().toString(); }             | LEARNER
+        record Fare() { public int hashCode() { return 7; } }    | @Nested class One { @Test void hash() { new Fare(); } }  | LEARNER
+        class Fare { int cents; int cents() { return cents; } }  | Fare fare; @Test void getter() { fare.cents(); }         | LEARNER
+        record Fare(int cents) {}                                | @Test void getter() { new Fare(1).cents(); }             | GIVEN
+        class Fare { public String toString() { return "x"; } }  | @Test void both() { new Fare(); Toll.of(1); }            | GIVEN
+        class Fare { public String toString() { return "x"; } }  | int paid = Toll.of(1); @Test void both() { new Fare(); } | GIVEN
+        """)
+    void learnersWriteAClassThatATestTestsAlone(String fare, String tests, FileRole role) throws IOException {
+        Path lab = toll(tests).with("in/src/Fare.java", fare).draft("");
+
+        assertThat(built(lab).roles()).containsEntry("src/Fare.java", role);
+    }
+
     @Test
     void aTestInACommentIsNoTest() throws IOException {
         Path lab = toll("").with(

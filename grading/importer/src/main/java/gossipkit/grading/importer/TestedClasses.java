@@ -1,0 +1,78 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.compiler.SourceMembers;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.lang.model.element.ElementKind;
+
+/** Finds the classes of an imported project that are a task although they have no logic, such as one about equals. */
+final class TestedClasses {
+
+    private static final Pattern STATIC_IMPORT = Pattern.compile("import\\s+static\\s[^;]+");
+    private static final Pattern JUNIT_3_TEST = Pattern.compile(".*\\.test\\w*");
+
+    private final CompiledExercise exercise;
+    private final ExerciseFolder folder;
+    private final Set<ExerciseSource> testedAlone = new HashSet<>();
+
+    TestedClasses(CompiledExercise exercise) {
+        this.exercise = exercise;
+        folder = exercise.folder();
+        if (exercise.used().stream().anyMatch(one -> mayBeTask(one) && !isPlainTask(one))) {
+            exercise.used().stream().filter(folder::hasTests).forEach(this::addTestedIn);
+        }
+    }
+
+    /** Whether a test class is named after the class, or a test uses it and no class with logic. */
+    boolean contain(ExerciseSource source) {
+        return mayBeTask(source) && (isInNameOfTest(source) || testedAlone.contains(source));
+    }
+
+    boolean isInNameOfTest(ExerciseSource source) {
+        return exercise.used().stream()
+                .anyMatch(test -> test != source
+                        && test.name().replaceFirst("^Test|Tests?$", "").equals(source.name()));
+    }
+
+    /** The starter of a record or an enum without such a method would be its solution. */
+    private boolean mayBeTask(ExerciseSource source) {
+        return !folder.isTestCode(source)
+                && (exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS)
+                        || LogicDetector.hasBoilerplate(exercise.tree(source)));
+    }
+
+    private boolean isPlainTask(ExerciseSource source) {
+        return !folder.isTestCode(source) && exercise.hasLogic(source) || mayBeTask(source) && isInNameOfTest(source);
+    }
+
+    /** Each test counts as a user of all that the fields, fixtures and helpers of its file name. */
+    private void addTestedIn(ExerciseSource file) {
+        SourceMembers members = new SourceMembers(file.text());
+        List<String> annotated = members.tests();
+        List<List<String>> tests = new ArrayList<>();
+        Set<String> shared = new HashSet<>();
+        STATIC_IMPORT.matcher(file.text()).results().forEach(line -> shared.addAll(JavaLexer.tokens(line.group())));
+        members.tokens().forEach((name, tokens) -> {
+            List<String> words = tokens.stream().map(JavaLexer.Token::text).toList();
+            if (annotated.contains(name) || JUNIT_3_TEST.matcher(name).matches()) {
+                tests.add(words);
+            } else {
+                shared.addAll(words);
+            }
+        });
+        for (List<String> test : tests) {
+            List<ExerciseSource> used = folder.usedBy(file).stream()
+                    .filter(other -> !other.equals(file))
+                    .filter(other -> file.quotes(other)
+                            || other.types().stream().anyMatch(type -> test.contains(type) || shared.contains(type)))
+                    .toList();
+            if (folder.reachedFrom(used).stream().noneMatch(this::isPlainTask)) {
+                testedAlone.addAll(used);
+            }
+        }
+    }
+}
