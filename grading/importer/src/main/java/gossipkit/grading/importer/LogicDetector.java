@@ -18,6 +18,7 @@ import java.util.Set;
 
 /** Tells a class with logic from a plain data class. The import uses this to guess which classes learners write. */
 final class LogicDetector {
+    static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
     static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString", "getMessage");
 
     private LogicDetector() {}

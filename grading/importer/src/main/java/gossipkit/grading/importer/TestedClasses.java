@@ -1,12 +1,16 @@
 package gossipkit.grading.importer;
 
+import com.sun.source.tree.MemberSelectTree;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.compiler.SourceMembers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 
 /** Finds the classes of an imported project that are a task although they have no logic, such as one about equals. */
@@ -17,19 +21,25 @@ final class TestedClasses {
 
     private final CompiledExercise exercise;
     private final ExerciseFolder folder;
-    private final Set<ExerciseSource> testedAlone = new HashSet<>();
+    private final Set<ExerciseSource> tested = new HashSet<>();
 
     TestedClasses(CompiledExercise exercise) {
         this.exercise = exercise;
         folder = exercise.folder();
         if (exercise.used().stream().anyMatch(one -> mayBeTask(one) && !isPlainTask(one))) {
-            exercise.used().stream().filter(folder::hasTests).forEach(this::addTestedIn);
+            exercise.used().stream().filter(folder::hasTests).forEach(file -> {
+ addTestedAloneIn(file);
+ addOwnersOfCalledBoilerplate(file);
+});
         }
     }
 
-    /** Whether a test class is named after the class, or a test uses it and no class with logic. */
+    /**
+     * Whether a test class is named after the class, a test uses it and no class with logic, or a test calls its own
+     * {@code equals}, {@code hashCode} or {@code toString} by name.
+     */
     boolean contain(ExerciseSource source) {
-        return mayBeTask(source) && (isInNameOfTest(source) || testedAlone.contains(source));
+        return mayBeTask(source) && (isInNameOfTest(source) || tested.contains(source));
     }
 
     boolean isInNameOfTest(ExerciseSource source) {
@@ -49,8 +59,23 @@ final class TestedClasses {
         return !folder.isTestCode(source) && exercise.hasLogic(source) || mayBeTask(source) && isInNameOfTest(source);
     }
 
+    private void addOwnersOfCalledBoilerplate(ExerciseSource file) {
+        JavaText test = exercise.tree(file);
+        Set<Element> owners = test.nodes().stream()
+                .filter(path -> path.getLeaf() instanceof MemberSelectTree call
+                        && LogicDetector.OF_OBJECT.contains(call.getIdentifier().toString()))
+                .map(path -> test.trees().getElement(path))
+                .filter(Objects::nonNull)
+                .map(Element::getEnclosingElement)
+                .collect(Collectors.toSet());
+        exercise.used().stream()
+                .filter(one -> LogicDetector.hasBoilerplate(exercise.tree(one))
+                        && exercise.types(one).anyMatch(owners::contains))
+                .forEach(tested::add);
+    }
+
     /** Each test counts as a user of all that the fields, fixtures and helpers of its file name. */
-    private void addTestedIn(ExerciseSource file) {
+    private void addTestedAloneIn(ExerciseSource file) {
         SourceMembers members = new SourceMembers(file.text());
         List<String> annotated = members.tests();
         List<List<String>> tests = new ArrayList<>();
@@ -71,7 +96,7 @@ final class TestedClasses {
                             || other.types().stream().anyMatch(type -> test.contains(type) || shared.contains(type)))
                     .toList();
             if (folder.reachedFrom(used).stream().noneMatch(this::isPlainTask)) {
-                testedAlone.addAll(used);
+                tested.addAll(used);
             }
         }
     }

@@ -161,6 +161,7 @@ class RolesTest {
         class Fare { public String toString() { return "x"; } }  | @Test void text() { new Fare().toString(); }             | LEARNER
         record Fare() { public int hashCode() { return 7; } }    | @Nested class One { @Test void hash() { new Fare(); } }  | LEARNER
         class Fare { int cents; int cents() { return cents; } }  | Fare fare; @Test void getter() { fare.cents(); }         | LEARNER
+        class Fare { public int hashCode() { return 7; } }       | @Test void both() { Toll.of(new Fare().hashCode()); }    | LEARNER
         record Fare(int cents) {}                                | @Test void getter() { new Fare(1).cents(); }             | GIVEN
         class Fare { public String toString() { return "x"; } }  | @Test void both() { new Fare(); Toll.of(1); }            | GIVEN
         class Fare { public String toString() { return "x"; } }  | int paid = Toll.of(1); @Test void both() { new Fare(); } | GIVEN
