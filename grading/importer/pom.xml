@@ -23,6 +23,10 @@
       <groupId>org.pitest</groupId>
       <artifactId>pitest</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest-entry</artifactId>
+    </dependency>
     <!-- For the tests of imported labs. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

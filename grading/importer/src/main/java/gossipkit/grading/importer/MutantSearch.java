@@ -73,8 +73,7 @@ public final class MutantSearch {
                     + (survived > 0 ? "; surviving: " + survived : "")
                     + (stopped > 0 ? "; stopped at a limit: " + stopped : "")
                     + (withoutSource > 0
-                            ? ". PIT finds " + withoutSource
-                                    + " more in the bytecode alone, as in a for-each loop or a switch"
+                            ? ". PIT finds " + withoutSource + " more that cannot be written as an edit of the source"
                             : "");
         }
     }
@@ -88,7 +87,7 @@ public final class MutantSearch {
 
     Result run(Consumer<String> progress) throws Ungradable {
         List<List<Mutation>> editsPerPitMutation =
-                SourceMutations.of(reference, runner.subjects().compileWithoutGate(reference));
+                SourceMutations.of(reference.files(), runner.subjects().compileWithoutGate(reference));
         List<Mutation> all =
                 editsPerPitMutation.stream().flatMap(List::stream).distinct().toList();
         Set<Mutation> compiling = new HashSet<>();
@@ -105,16 +104,18 @@ public final class MutantSearch {
 
     /** Runs the checks on the mutant. Returns false if it does not compile, as with {@code -} between strings. */
     private boolean tryOut(Mutation mutation) {
-        SortedMap<String, String> files = new TreeMap<>(reference.files());
-        files.put(mutation.file(), mutation.text());
-        try {
-            killerOf(runner.link(runner.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
-                    .ifPresent(killer -> keep(mutation, killer, files));
-            return true;
-        } catch (Ungradable why) {
-            why.requireSubjectAtFault();
-            return false;
+        for (String text : mutation.texts()) {
+            SortedMap<String, String> files = new TreeMap<>(reference.files());
+            files.put(mutation.file(), text);
+            try {
+                killerOf(runner.link(runner.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
+                        .ifPresent(killer -> keep(mutation, killer, files));
+                return true;
+            } catch (Ungradable why) {
+                why.requireSubjectAtFault();
+            }
         }
+        return false;
     }
 
     /** The first check that kills the mutant with every seed. Hitting a step or call limit is no kill. */

@@ -1,8 +1,6 @@
 package gossipkit.grading.importer;
 
 import com.sun.source.tree.BinaryTree;
-import com.sun.source.tree.ExpressionTree;
-import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.Tree.Kind;
 import com.sun.source.util.TreePath;
@@ -54,15 +52,16 @@ public final class MutatedLine {
     /** Pairs the n-th mutation of this kind with the n-th place in the expression, and edits this mutant's place. */
     private Optional<String> changedLine(List<? extends Mutant> all) {
         List<TreePath> places = source.nodes().stream()
-                .filter(node -> mayHaveLine(node, mutant.line()) && editOf(node).isPresent())
+                .filter(node ->
+                        edits.mayHaveLine(node, mutant.line()) && editOf(node).isPresent())
                 .sorted(Comparator.comparingInt((TreePath node) -> source.end(node.getLeaf()))
                         .thenComparingInt(node -> -source.start(node.getLeaf())))
                 .toList();
-        if (places.stream().map(MutatedLine::wholeExpression).distinct().count() != 1) {
+        if (places.stream().map(SourceMutations::wholeExpression).distinct().count() != 1) {
             return Optional.empty();
         }
         List<? extends Mutant> alike = all.stream()
-                .filter(other -> isSameKind(other) && mayHaveLine(places.get(0), other.line()))
+                .filter(other -> isSameKind(other) && edits.mayHaveLine(places.get(0), other.line()))
                 .toList();
         if (alike.size() != places.size()
                 || alike.stream().anyMatch(other -> !other.method().equals(mutant.method()))) {
@@ -87,24 +86,6 @@ public final class MutatedLine {
                 : other.mutator().equals(mutant.mutator());
     }
 
-    /** javac may give an instruction any line from the start of its statement to the end of its expression. */
-    private boolean mayHaveLine(TreePath node, int line) {
-        Tree whole = wholeExpression(node);
-        Tree first = SourceMutations.around(node, StatementTree.class)
-                .filter(statement -> statement.getKind() != Kind.DO_WHILE_LOOP)
-                .map(Tree.class::cast)
-                .orElse(whole);
-        return source.isWritten(first)
-                && source.isWritten(whole)
-                && source.lineAt(source.start(first)) <= line
-                && line <= source.lineAt(source.end(whole));
-    }
-
-    private static Tree wholeExpression(TreePath node) {
-        TreePath parent = node.getParentPath();
-        return parent.getLeaf() instanceof ExpressionTree ? wholeExpression(parent) : node.getLeaf();
-    }
-
     /** Whether javac adds or inverts jumps for that node, in the mutated line. */
     private boolean hasImplicitJumps(TreePath node) {
         Kind kind = node.getLeaf().getKind();
@@ -113,8 +94,8 @@ public final class MutatedLine {
         }
         boolean mayBeGuard = node.getParentPath().getLeaf().getKind() == Kind.CASE;
         return (kind == Kind.CONDITIONAL_EXPRESSION || mayBeGuard)
-                && mayHaveLine(node, mutant.line())
-                && isBranchCondition(node);
+                && edits.mayHaveLine(node, mutant.line())
+                && new ConditionJumps(source).isBranchCondition(node);
     }
 
     /** Whether a new bitwise operator could regroup the expression, as from {@code a | b | c} to {@code a | b & c}. */
@@ -127,44 +108,8 @@ public final class MutatedLine {
     }
 
     private Optional<Edit> editOf(TreePath node) {
-        String mutator = mutant.mutator();
-        if (!mutator.startsWith("RemoveConditionalMutator_")) {
-            return edits.changeOf(mutator, mutant.description(), mutant.method())
-                    .edit()
-                    .apply(node);
-        }
-        // This mutator replaces a condition by a constant: ORDER for <, <=, > and >=, and EQUAL for all others.
-        boolean fits = switch (node.getLeaf().getKind()) {
-            case LESS_THAN, LESS_THAN_EQUAL, GREATER_THAN, GREATER_THAN_EQUAL -> mutator.contains("ORDER");
-            case EQUAL_TO, NOT_EQUAL_TO -> mutator.contains("EQUAL");
-            case CONDITIONAL_AND, CONDITIONAL_OR, LOGICAL_COMPLEMENT, PARENTHESIZED -> false;
-            default -> mutator.contains("EQUAL") && node.getLeaf() instanceof ExpressionTree && isBranchCondition(node);
-        };
-        // A mutator whose name ends in ELSE always takes the jump. One that ends in IF never does.
-        boolean value = mutator.endsWith("ELSE") == jumpsIfTrue(node);
-        return fits ? Optional.of(source.replacing(node.getLeaf(), String.valueOf(value))) : Optional.empty();
-    }
-
-    private boolean isBranchCondition(TreePath node) {
-        return switch (node.getParentPath().getLeaf().getKind()) {
-            case LOGICAL_COMPLEMENT, ASSERT -> true;
-            case PARENTHESIZED -> isBranchCondition(node.getParentPath());
-            default -> edits.isCondition(node);
-        };
-    }
-
-    /** Whether javac compiles that condition to a jump that is taken if it holds. */
-    private static boolean jumpsIfTrue(TreePath condition) {
-        TreePath parent = condition.getParentPath();
-        boolean isLeft =
-                parent.getLeaf() instanceof BinaryTree binary && binary.getLeftOperand() == condition.getLeaf();
-        return switch (parent.getLeaf().getKind()) {
-            case PARENTHESIZED -> jumpsIfTrue(parent);
-            case LOGICAL_COMPLEMENT -> !jumpsIfTrue(parent);
-            case CONDITIONAL_OR -> isLeft || jumpsIfTrue(parent);
-            case CONDITIONAL_AND -> !isLeft && jumpsIfTrue(parent);
-            case DO_WHILE_LOOP, ASSERT -> true;
-            default -> false;
-        };
+        return edits.changeOf(mutant.mutator(), mutant.description(), mutant.method())
+                .edit()
+                .apply(node);
     }
 }

@@ -2,21 +2,20 @@ package gossipkit.grading.importer;
 
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompoundAssignmentTree;
-import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
-import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.importer.JavaText.Edit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,15 +24,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.pitest.classinfo.ClassName;
 import org.pitest.mutationtest.engine.MutationDetails;
-import org.pitest.mutationtest.engine.gregor.GregorMutater;
-import org.pitest.mutationtest.engine.gregor.config.Mutator;
 
 /**
  * Turns PIT's bytecode mutations of a class into edits of its source, since the kit stores mutants as readable diffs. A
@@ -42,8 +41,6 @@ import org.pitest.mutationtest.engine.gregor.config.Mutator;
 final class SourceMutations {
 
     private static final Map<String, String> BOUNDARIES = Map.of("<", "<=", "<=", "<", ">", ">=", ">=", ">");
-    private static final Map<String, String> NEGATIONS =
-            Map.of("==", "!=", "!=", "==", "<", ">=", "<=", ">", ">", "<=", ">=", "<");
     private static final Map<String, String> MATH = Map.ofEntries(
             Map.entry("+", "-"),
             Map.entry("-", "+"),
@@ -68,43 +65,51 @@ final class SourceMutations {
      * @param kind a word for the mutant's id, such as {@code boundary}
      * @param what a description of the change that quotes no code
      * @param method the name of the mutated method; empty outside methods
-     * @param text the whole file after the edit
+     * @param texts the whole file after the edit. The first text that compiles counts: a later one may skip side effects
      */
-    record Mutation(String file, int line, String kind, String what, String method, String text) {}
+    record Mutation(String file, int line, String kind, String what, String method, List<String> texts) {}
 
-    record Change(String kind, String what, Function<TreePath, Optional<Edit>> edit) {}
+    /**
+     * @param edit the shortest edit that shows the mutation at a node; empty if it does not apply there
+     * @param evaluating that edit in a form that keeps side effects; empty if it keeps them already
+     */
+    record Change(
+            String kind,
+            String what,
+            Function<TreePath, Optional<Edit>> edit,
+            BiFunction<TreePath, Edit, Optional<Edit>> evaluating) {
+
+        Change(String kind, String what, Function<TreePath, Optional<Edit>> edit) {
+            this(kind, what, edit, (node, plain) -> Optional.empty());
+        }
+    }
 
     SourceMutations(JavaText source) {
         this.source = source;
     }
 
-    /** For each mutation of PIT's default mutators, the edits that may stand for it: none, one or several. */
-    static List<List<Mutation>> of(SubjectSources sources, CompiledSubject compiled) {
-        GregorMutater pit = new GregorMutater(
-                name -> Optional.ofNullable(compiled.classes().get(name.replace('/', '.'))),
-                method -> true,
-                Mutator.newDefaults());
+    /** For each mutation of PIT's default group, the edits that may stand for it: none, one or several. */
+    static List<List<Mutation>> of(SortedMap<String, String> sources, CompiledSubject compiled) {
         Map<String, SourceMutations> files = new HashMap<>();
-        sources.files()
-                .forEach((file, text) ->
-                        files.put(file, new SourceMutations(JavaText.parse(text).orElseThrow())));
+        sources.forEach((file, text) ->
+                files.put(file, new SourceMutations(JavaText.parse(text).orElseThrow())));
         List<List<Mutation>> all = new ArrayList<>();
-        compiled.writtenClasses().stream()
-                .flatMap(name -> pit.findMutations(ClassName.fromString(name)).stream())
-                .sorted(Comparator.comparing(MutationDetails::getFilename)
-                        .thenComparingInt(MutationDetails::getLineNumber)
-                        .thenComparing(MutationDetails::getMutator))
-                .forEach(details -> {
-                    String file = compiled.fileOf(details.getClassName().asJavaName());
-                    List<Mutation> edits = files.get(file).asEdits(file, details);
-                    // PIT also replaces "return true" with itself.
-                    List<Mutation> changing = edits.stream()
-                            .filter(one -> !one.text().equals(sources.files().get(one.file())))
-                            .toList();
-                    if (edits.isEmpty() || !changing.isEmpty()) {
-                        all.add(changing);
-                    }
-                });
+        new PitEngine(compiled, "DEFAULTS")
+                .mutations().stream()
+                        .sorted(Comparator.comparing(MutationDetails::getFilename)
+                                .thenComparingInt(MutationDetails::getLineNumber)
+                                .thenComparing(MutationDetails::getMutator))
+                        .forEach(details -> {
+                            String file = compiled.fileOf(details.getClassName().asJavaName());
+                            List<Mutation> edits = files.get(file).asEdits(file, details);
+                            // Before a finally block, PIT also replaces "return true" with itself.
+                            List<Mutation> changing = edits.stream()
+                                    .filter(one -> !one.texts().contains(sources.get(file)))
+                                    .toList();
+                            if (edits.isEmpty() || !changing.isEmpty()) {
+                                all.add(changing);
+                            }
+                        });
         return all;
     }
 
@@ -113,7 +118,7 @@ final class SourceMutations {
         String mutator = details.getMutator().substring(details.getMutator().lastIndexOf('.') + 1);
         Change change = changeOf(mutator, details.getDescription(), details.getMethod());
         return source.nodes().stream()
-                .filter(node -> isAt(node, details.getLineNumber()))
+                .filter(node -> mayHaveLine(node, details.getLineNumber()))
                 .flatMap(node -> change.edit().apply(node).stream()
                         .map(edit -> new Mutation(
                                 file,
@@ -123,20 +128,32 @@ final class SourceMutations {
                                 around(node, MethodTree.class)
                                         .map(method -> method.getName().toString())
                                         .orElse(""),
-                                source.with(edit))))
+                                Stream.concat(change.evaluating().apply(node, edit).stream(), Stream.of(edit))
+                                        .map(source::with)
+                                        .toList())))
                 .toList();
     }
 
-    private boolean isAt(TreePath node, int line) {
-        return around(node, StatementTree.class)
-                .filter(source::isWritten)
-                .filter(statement ->
-                        source.lineAt(source.start(statement)) <= line && line <= source.lineAt(source.end(statement)))
-                .isPresent();
+    /** javac may give an instruction any line from the start of its statement to the end of its expression. */
+    boolean mayHaveLine(TreePath node, int line) {
+        Tree whole = wholeExpression(node);
+        Tree first = around(node, StatementTree.class)
+                .filter(statement -> statement.getKind() != Tree.Kind.DO_WHILE_LOOP)
+                .map(Tree.class::cast)
+                .orElse(whole);
+        return source.isWritten(first)
+                && source.isWritten(whole)
+                && source.lineAt(source.start(first)) <= line
+                && line <= source.lineAt(source.end(whole));
+    }
+
+    static Tree wholeExpression(TreePath node) {
+        TreePath parent = node.getParentPath();
+        return parent.getLeaf() instanceof ExpressionTree ? wholeExpression(parent) : node.getLeaf();
     }
 
     /** The innermost node of that kind which contains this node, or is this node. */
-    static <T> Optional<T> around(TreePath node, Class<T> kind) {
+    private static <T> Optional<T> around(TreePath node, Class<T> kind) {
         return StreamSupport.stream(node.spliterator(), false)
                 .filter(kind::isInstance)
                 .map(kind::cast)
@@ -144,22 +161,36 @@ final class SourceMutations {
     }
 
     Change changeOf(String mutator, String description, String method) {
-        return switch (mutator) {
+        EvaluatingEdits evaluating = new EvaluatingEdits(source);
+        return switch (mutator.replaceFirst("_.*", "")) {
             case "ConditionalsBoundaryMutator" ->
                 new Change("boundary", "a boundary is off by one", node -> operator(node.getLeaf(), BOUNDARIES));
-            case "NegateConditionalsMutator" -> new Change("condition", "a condition is negated", this::negationEdit);
-            case "MathMutator", "IncrementsMutator" ->
+            case "RemoveConditionalMutator" ->
+                new Change(
+                        "condition",
+                        "a condition is ignored",
+                        node -> new ConditionJumps(source)
+                                .forcedValue(node, mutator)
+                                .map(value -> source.replacing(node.getLeaf(), value.toString())),
+                        evaluating::condition);
+            case "MathMutator" ->
+                new Change(
+                        "operator",
+                        "an operator is replaced",
+                        node -> stepsIntCounter(node) ? Optional.empty() : mathEdit(node.getLeaf()));
+            case "IncrementsMutator" ->
                 new Change("operator", "an operator is replaced", node -> mathEdit(node.getLeaf()));
             case "InvertNegsMutator" ->
                 new Change(
                         "sign", "a minus sign is missing", node -> withoutUnary(Tree.Kind.UNARY_MINUS, node.getLeaf()));
             case "VoidMethodCallMutator" ->
-                new Change("call", "a call is missing", node -> withoutCall(node, description));
+                new Change("call", "a call is missing", node -> withoutCall(node, description), evaluating::call);
             default ->
                 new Change(
                         "result",
                         "a result is replaced",
-                        node -> result(node, description, method.contains("lambda$")));
+                        node -> result(node, description, method.contains("lambda$")),
+                        evaluating::result);
         };
     }
 
@@ -184,32 +215,14 @@ final class SourceMutations {
                 : Optional.empty();
     }
 
-    private Optional<Edit> negationEdit(TreePath path) {
-        Tree node = path.getLeaf();
-        boolean isSimple = node instanceof ExpressionTree
-                && !(joinsConditions(node) || node instanceof ParenthesizedTree || node instanceof LiteralTree);
-        return operator(node, NEGATIONS)
-                .or(() -> withoutUnary(Tree.Kind.LOGICAL_COMPLEMENT, node))
-                .or(() -> isSimple && isCondition(path)
-                        ? Optional.of(source.replacing(node, "!(" + source.textOf(node) + ")"))
-                        : Optional.empty());
-    }
-
-    private static boolean joinsConditions(Tree node) {
-        return node.getKind() == Tree.Kind.CONDITIONAL_AND || node.getKind() == Tree.Kind.CONDITIONAL_OR;
-    }
-
-    boolean isCondition(TreePath expression) {
-        Tree parent = expression.getParentPath().getLeaf();
-        return switch (parent.getKind()) {
-            case IF, WHILE_LOOP, DO_WHILE_LOOP, FOR_LOOP -> true;
-            case CONDITIONAL_EXPRESSION -> ((ConditionalExpressionTree) parent).getCondition() == expression.getLeaf();
-            case CASE ->
-                source.code(source.start(parent), source.start(expression.getLeaf()))
-                        .endsWith("when");
-            case PARENTHESIZED -> isCondition(expression.getParentPath());
-            default -> joinsConditions(parent);
-        };
+    /** Whether that is the {@code i++} of {@code for (int i = ...)}, which javac compiles without arithmetic. */
+    private static boolean stepsIntCounter(TreePath node) {
+        return node.getLeaf() instanceof UnaryTree
+                && node.getParentPath().getParentPath().getLeaf() instanceof ForLoopTree loop
+                && loop.getUpdate().contains(node.getParentPath().getLeaf())
+                && loop.getInitializer().stream()
+                        .anyMatch(first -> first instanceof VariableTree counter
+                                && String.valueOf(counter.getType()).equals("int"));
     }
 
     private Optional<Edit> mathEdit(Tree node) {

@@ -3,12 +3,12 @@ package gossipkit.grading.mutation;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.importer.PitEngine;
+import gossipkit.grading.importer.PitFilters;
 import gossipkit.grading.remote.host.Coverage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,18 +21,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.pitest.bytecode.analysis.ClassTree;
 import org.pitest.bytecode.analysis.MethodTree;
-import org.pitest.classinfo.ClassByteArraySource;
 import org.pitest.classinfo.ClassName;
-import org.pitest.classpath.ClassloaderByteArraySource;
-import org.pitest.mutationtest.EngineArguments;
-import org.pitest.mutationtest.MutationConfig;
-import org.pitest.mutationtest.build.MutationInterceptor;
-import org.pitest.mutationtest.build.MutationSource;
 import org.pitest.mutationtest.engine.Location;
 import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
-import org.pitest.mutationtest.engine.gregor.config.GregorEngineFactory;
-import org.pitest.util.Log;
 
 /** Generates PIT's mutants of a compiled reference or variant, with PIT's usual filters, numbered from 0. */
 final class PitMutants {
@@ -47,33 +39,17 @@ final class PitMutants {
             .thenComparing(MutationDetails::getMutator);
 
     private final CompiledSubject original;
-    private final ClassByteArraySource bytecode;
+    private final PitEngine engine;
     private final Mutater mutater;
     private final List<MutationDetails> details;
     private final Set<MutationDetails> unchanged;
 
     /** @param original the classes as javac wrote them, before the gate rewrites them */
     PitMutants(CompiledSubject original) {
-        Log.disable();
         this.original = original;
-        ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
-        Map<String, byte[]> compiled = original.classes();
-        // The kit may contain a starter of the same name.
-        this.bytecode = name ->
-                Optional.ofNullable(compiled.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
-        MutationConfig config = new MutationConfig(
-                new GregorEngineFactory()
-                        .createEngine(EngineArguments.arguments().withMutators(List.of(MUTATORS))),
-                null);
-        this.mutater = config.createMutator(bytecode);
-        try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
-            MutationInterceptor filters = new PitFilters(original, bytecode, folder.path()).all();
-            MutationSource source = new MutationSource(config, PitFilters.NO_TESTS, bytecode, filters);
-            this.details = original.writtenClasses().stream()
-                    .flatMap(name -> source.createMutations(ClassName.fromString(name)).stream())
-                    .sorted(CODE_ORDER)
-                    .toList();
-        }
+        this.engine = new PitEngine(original, MUTATORS);
+        this.mutater = engine.mutater();
+        this.details = engine.mutations().stream().sorted(CODE_ORDER).toList();
         if (details.size() > Coverage.PROBES_MAX) {
             throw new GraderFault("it has more than " + Coverage.PROBES_MAX + " mutations");
         }
@@ -88,7 +64,7 @@ final class PitMutants {
                 .collect(Collectors.toSet());
         List<UnmutatedMethod> found = new ArrayList<>();
         try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
-            PitFilters filters = new PitFilters(original, bytecode, folder.path());
+            PitFilters filters = engine.filters(folder.path());
             for (String name : original.writtenClasses()) {
                 ClassTree type = ClassTree.fromBytes(original.classes().get(name));
                 type.methods().stream()

@@ -1,4 +1,4 @@
-package gossipkit.grading.mutation;
+package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
@@ -31,7 +31,7 @@ import org.pitest.mutationtest.incremental.NullHistory;
 import org.pitest.plugin.Feature;
 
 /** Applies PIT's default filters, which drop the mutations that PIT cannot run or considers useless. */
-final class PitFilters {
+public final class PitFilters {
 
     static final TestPrioritiser NO_TESTS = mutation -> List.of();
 
@@ -62,7 +62,7 @@ final class PitFilters {
     }
 
     /** Names the filter that drops the most of those mutations, with PIT's description of it. */
-    String whyDropped(ClassTree type, List<MutationDetails> mutations, Mutater mutater) {
+    public String whyDropped(ClassTree type, List<MutationDetails> mutations, Mutater mutater) {
         Map<Feature, Integer> mutationsKeptByFilter = new TreeMap<>(Comparator.comparing(Feature::name));
         for (MutationInterceptorFactory factory : plugins.findInterceptors()) {
             MutationInterceptor filter = create(List.of(factory));
