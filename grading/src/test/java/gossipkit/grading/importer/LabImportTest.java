@@ -270,7 +270,7 @@ class LabImportTest {
     }
 
     private String importFrom(Path exercise) {
-        return new LabImport(new CourseFolder(folder.resolve("course")), "own", what -> {})
+        return new LabImport(new CourseFolder(folder.resolve("course")), "own", alone -> 0, what -> {})
                 .from(exercise, SampleExercise.DEFAULTS);
     }
 

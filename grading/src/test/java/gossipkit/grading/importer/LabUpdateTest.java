@@ -42,7 +42,7 @@ class LabUpdateTest {
     private Path folder;
 
     private String update(String lab, Optional<Path> from, String options) {
-        return new LabImport(new CourseFolder(folder.resolve("course")), lab, what -> {})
+        return new LabImport(new CourseFolder(folder.resolve("course")), lab, alone -> 0, what -> {})
                 .update(from, new SampleExercise(folder).options(options));
     }
 

@@ -52,6 +52,10 @@ final class EarlierLab {
                 .forEach(task -> items.in(task).in("weights").keys().forEach(name -> checks.add(task + "." + name)));
     }
 
+    Path root() {
+        return root;
+    }
+
     boolean exists() {
         return Files.exists(root);
     }
@@ -210,9 +214,7 @@ final class EarlierLab {
     SortedMap<String, byte[]> ownFiles() throws IOException {
         SortedMap<String, byte[]> own = new TreeMap<>();
         files("").forEach((path, content) -> {
-            boolean isGenerated = path.startsWith("mutants/failures/")
-                    || path.endsWith(".diff")
-                            && TextFile.decode(content).lines().anyMatch("origin: pit"::equals);
+            boolean isGenerated = path.startsWith("mutants/failures/") || GeneratedMutants.isGenerated(path, content);
             if (path.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
                 own.put(path, content);
             }

@@ -153,14 +153,13 @@ record ImportSummary(
                         "Graded tests",
                         "mutants that your private tests kill and your visible ones do not: "
                                 + trial.mutants().onlyHidden()
-                                + ". They share the points, except any that a test of the starter kills")
-                + note("Pass mark", draft.yaml().card().texts("passMark").get(0));
+                                + ". They share the points, except any that a test of the starter kills");
     }
 
     private String points() {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("task and check", "points", "")));
         for (Item item : checks.lab().items()) {
-            rows.add(List.of(item.task() + " " + item.id(), number(item.points()), ""));
+            rows.add(List.of(item.task() + " " + item.id(), number(item.points().doubleValue()), ""));
             checks.of(item)
                     .forEach(check -> rows.add(List.of(
                             "  " + check.id(), number(PointShares.of(check, checks)), check.hidden() ? "hidden" : "")));

@@ -86,7 +86,7 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
     }
 
     /** Adds this task to the tasks in lab.yaml. An existing task keeps its points. */
-    void addTo(LabYamlEditor items, int points) {
+    void addTo(LabYamlEditor items, Number points) {
         LabYamlEditor item = items.in(id);
         item.put("class", classes.size() == 1 ? classes.get(0) : classes);
         item.putIfAbsent("category", "Core");

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Writes the part of the output of {@code lab import --update} that lists the changed files and checks. */
+/** Writes the part of the output of {@code lab import --update} that lists the changed files, checks and marking. */
 record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
 
     /** Compares the earlier lab with the one in {@code updated}, and names the backup. */
@@ -26,6 +26,13 @@ record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
                     lines);
         }
         addChangedChecks(lines);
+        GeneratedMutants.onlyIn(earlier.root(), updated).forEach(mutant -> lines.add(note("Removed mutant", mutant)));
+        GeneratedMutants.onlyIn(updated, earlier.root()).forEach(mutant -> lines.add(note("New mutant", mutant)));
+        String before = earlier.card().texts("passMark").get(0);
+        String now = draft.yaml().card().texts("passMark").get(0);
+        if (!now.equals(before)) {
+            lines.add(note("New pass mark", now + " instead of " + before));
+        }
         draft.roles()
                 .hints()
                 .overruled()

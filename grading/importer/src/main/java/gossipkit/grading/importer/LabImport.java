@@ -39,10 +39,12 @@ public final class LabImport {
     private final Path target;
     private final LabBackups backups;
     private final JavaRelease release;
+    private final TestsOnlyPassMark passMark;
     private final Consumer<String> progress;
 
     /** Throws a {@link UsageError} if no lab of a course can have that name. */
-    public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
+    public LabImport(
+            CourseFolder course, String lab, TestsOnlyPassMark.Estimator estimator, Consumer<String> progress) {
         if (!lab.matches(LabName.REGEX)) {
             throw new UsageError("\"" + lab + "\" cannot be the name of a lab: " + LabName.RULE);
         } else if (Labs.namesOfKit().contains(lab) || CourseLayout.SHARED.contains(lab)) {
@@ -54,6 +56,7 @@ public final class LabImport {
         this.backups = new LabBackups(target);
         String settings = Files.exists(course.settings()) ? TextFile.read(course.settings()) : "";
         this.release = new JavaSetting(course.settings().toString(), settings).of(lab);
+        this.passMark = new TestsOnlyPassMark(course, estimator);
         this.progress = progress;
         release.requireAvailable();
     }
@@ -89,12 +92,18 @@ public final class LabImport {
             CompiledExercise exercise =
                     new CompiledExercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
             LabDraft draft = new LabDraft(lab, exercise, options, earlier);
+            PointShares.requirePointsForEach(draft.tasks());
             draft.writeTo(staging);
             ImportSummary summary = completeDraft(draft, staging, options, earlier);
+            String contents = summary.text();
+            if (summary.checks().lab().isTestsOnly()) {
+                progress.accept("choosing the pass mark");
+                contents += passMark.write(summary.checks().lab(), draft.yaml(), staging);
+            }
             String text = earlier.exists()
-                    ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
+                    ? "Updated the lab " + lab + " in " + target + "\n\n" + contents + "\n"
                             + new LabChanges(earlier, draft, summary.checks()).text(staging, backups.newest())
-                    : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
+                    : "Wrote the lab " + lab + " to " + target + "\n\n" + contents;
             if (earlier.exists() && options.includeDisabled()) {
                 text +=
                         "\nA disabled test counts only if lab.yaml gives it a weight, and does not list it under leftOut.\n";

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +92,9 @@ public record LabYamlEditor(MappingNode node) {
     }
 
     private static Node nodeOf(Object value) {
-        return new StandardRepresenter(STYLE).represent(value);
+        // YAML would tag a whole BigDecimal as a float.
+        Object plain = value instanceof BigDecimal number && number.scale() <= 0 ? number.toBigInteger() : value;
+        return new StandardRepresenter(STYLE).represent(plain);
     }
 
     public String text() {

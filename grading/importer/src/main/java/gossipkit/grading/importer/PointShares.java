@@ -4,9 +4,9 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.TaskPoints;
 import java.math.BigDecimal;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,39 +38,42 @@ final class PointShares {
         this.checks = checks;
     }
 
-    /** Writes the tasks of a new lab. Each whole point goes to the task that is furthest below its exact share. */
-    void share(List<ImportedTask> all) {
-        Map<ImportedTask, Integer> points = new LinkedHashMap<>();
-        all.stream().filter(task -> worth(task) > 0).forEach(task -> points.put(task, 1));
-        double total = all.stream().mapToDouble(this::worth).sum();
-        for (int given = points.size(); given < ALL; given++) {
-            ImportedTask next = Collections.max(
-                    points.keySet(), Comparator.comparing(task -> worth(task) * ALL / total - points.get(task)));
-            points.merge(next, 1, Integer::sum);
+    /** @throws UsageError if there are too many tasks for each to be worth something */
+    static void requirePointsForEach(List<ImportedTask> tasks) {
+        if (tasks.size() > TaskPoints.TASKS_MAX) {
+            throw new UsageError("the exercise has " + tasks.size() + " test classes, and a lab can have at most "
+                    + TaskPoints.TASKS_MAX + ": each is worth at least " + TaskPoints.TENTH
+                    + " of the 100 points. Merge classes, or split the exercise with --exclude");
         }
-        points.forEach((task, share) -> {
-            task.addTo(items, share);
-            for (CheckInfo check : task.among(checks)) {
-                items.in(task.id()).in("weights").put(nameOf(check), weightOf(check));
-                if (!annotatedPoints.isEmpty() && rows.get(check.id()) > 1) {
-                    items.in(task.id()).in("byRow").put(nameOf(check), rows.get(check.id()));
-                }
-            }
-        });
+    }
+
+    /** Writes the tasks of a new lab. They get whole points, unless some task's exact share is less than one. */
+    void share(List<ImportedTask> all) {
+        Map<ImportedTask, BigDecimal> worths = new LinkedHashMap<>();
+        all.stream().filter(task -> worth(task).signum() > 0).forEach(task -> worths.put(task, worth(task)));
+        BigDecimal total = TaskPoints.sum(worths.values().stream());
+        boolean needsTenths =
+                Collections.min(worths.values()).multiply(TaskPoints.ALL).compareTo(total) < 0;
+        TaskPoints.divide(worths, needsTenths ? TaskPoints.TENTH : BigDecimal.ONE)
+                .forEach((task, share) -> {
+                    task.addTo(items, share);
+                    for (CheckInfo check : task.among(checks)) {
+                        items.in(task.id()).in("weights").put(nameOf(check), weightOf(check));
+                        if (!annotatedPoints.isEmpty() && rows.get(check.id()) > 1) {
+                            items.in(task.id()).in("byRow").put(nameOf(check), rows.get(check.id()));
+                        }
+                    }
+                });
     }
 
     /** The sum of the task's annotated points. Without annotations, each task that has a check is worth 1. */
-    private double worth(ImportedTask task) {
-        double sum = task.among(checks).stream()
-                .mapToDouble(check -> weightOf(check).doubleValue())
-                .sum();
-        return annotatedPoints.isEmpty() ? Math.signum(sum) : sum;
+    private BigDecimal worth(ImportedTask task) {
+        BigDecimal sum = TaskPoints.sum(task.among(checks).stream().map(this::weightOf));
+        return annotatedPoints.isEmpty() ? BigDecimal.valueOf(sum.signum()) : sum;
     }
 
-    /** Returns a whole weight as a BigInteger, since YAML would tag a BigDecimal as a float. */
-    private Number weightOf(CheckInfo check) {
-        BigDecimal weight = annotatedPoints.getOrDefault(check.id(), BigDecimal.ONE);
-        return weight.scale() > 0 ? weight : weight.toBigInteger();
+    private BigDecimal weightOf(CheckInfo check) {
+        return annotatedPoints.getOrDefault(check.id(), BigDecimal.ONE);
     }
 
     /** Updates the tasks in an existing lab.yaml. Throws a {@link UsageError} if a task has no test left. */
@@ -90,7 +93,7 @@ final class PointShares {
             item.in("weights").retain(names);
             boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(earlierChecks::contains);
             for (CheckInfo check : own) {
-                int defaultWeight = earlierChecks.contains(check.id()) ? 1 : 0;
+                BigDecimal defaultWeight = earlierChecks.contains(check.id()) ? BigDecimal.ONE : BigDecimal.ZERO;
                 item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : defaultWeight);
             }
             if (item.keys().contains("byRow")) {
@@ -124,7 +127,7 @@ final class PointShares {
     static double of(CheckInfo check, CheckCatalogue all) {
         ToDoubleFunction<CheckInfo> weight =
                 one -> all.lab().weights().of(one.id()).doubleValue();
-        return check.item().points()
+        return check.item().points().doubleValue()
                 * weight.applyAsDouble(check)
                 / all.of(check.item()).stream().mapToDouble(weight).sum();
     }

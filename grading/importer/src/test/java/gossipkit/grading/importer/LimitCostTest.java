@@ -118,7 +118,7 @@ class LimitCostTest {
     @Tag("weekly")
     void anUpdateWritesWhatHeldForTheEarlierReference(int stepsBefore, int stepsAfter, boolean strict) {
         CourseFolder course = new CourseFolder(folder.resolve("course"));
-        LabImport importer = new LabImport(course, "ruler", progress -> {});
+        LabImport importer = new LabImport(course, "ruler", alone -> 0, progress -> {});
         ImportOptions none = SampleExercise.DEFAULTS;
         lab(1, "", stepsBefore);
         importer.from(folder.resolve("project"), none);

@@ -70,7 +70,7 @@ final class SampleExercise {
     }
 
     String importWith(ImportOptions options) {
-        return new LabImport(course(), "own", what -> {}).from(folder.resolve("in"), options);
+        return new LabImport(course(), "own", alone -> 0, what -> {}).from(folder.resolve("in"), options);
     }
 
     private CourseFolder course() {

@@ -57,7 +57,7 @@ class MockingTestsTest {
             Files.copy(CodeSources.of(Class.forName(type)), folder.resolve("in/" + type + ".jar"));
         }
         assertThat(kit("lab import post in --tests-only"))
-                .contains("Your own tests get 100", "an estimated 0 points", "A good one is 50")
+                .contains("Your own tests get 100", "50 in lab.yaml", "an estimated 0 %")
                 .doesNotContain("VM warning");
 
         writeOwnTests();

@@ -61,6 +61,8 @@ class TestsOnlyLabTest {
         }
         writeTest("all/cem", "MyTest", "Fare.cents(3);");
 
+        assertThat(kit(2, "lab import fare in --tests-only --starter begun")).contains("check nothing would get 100");
+        write("course/course.yaml", "labs: {fare: {passMark: 50}}");
         kit(0, "lab import fare in --tests-only --starter begun");
         kit(0, "batch all --jobs 1");
 

@@ -54,7 +54,7 @@ class UntidySubmissionsTest {
     @MethodSource("eachLabInEachIsolation")
     void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTask(Lab lab, String isolation) throws Exception {
         assertThat(gradeFirstTask(lab, isolation).get("score").asInt())
-                .isEqualTo(lab.items().get(0).points());
+                .isEqualTo(lab.items().get(0).points().intValueExact());
     }
 
     @Test

@@ -206,7 +206,7 @@ class BonusGradeTest {
         GradeReport silent = grade(half, Optional.of(Swim.item("anti_entropy")));
 
         assertThat(tuned.passed()).isTrue();
-        assertThat(tuned.maxScore()).isEqualTo(25);
+        assertThat(tuned.maxScore()).isEqualTo("25");
         assertThat(tuned.xp()).isEqualTo(100);
         assertThat(silent.passed()).isFalse();
         assertThat(silent.items()).extracting(item -> item.item()).containsExactly(Swim.item("anti_entropy"));
@@ -218,7 +218,7 @@ class BonusGradeTest {
 
         assertThat(report.bonusProblem()).contains("there is no AdvancedGossipProtocol");
         assertThat(report.passed()).isFalse();
-        assertThat(report.maxScore()).isEqualTo(25);
+        assertThat(report.maxScore()).isEqualTo("25");
     }
 
     @Test

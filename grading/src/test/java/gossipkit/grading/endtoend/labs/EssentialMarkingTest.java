@@ -82,7 +82,7 @@ class EssentialMarkingTest {
             boolean earned =
                     task.checks().stream().filter(CheckReport::essential).allMatch(CheckReport::passed);
             assertThat(task.points().tenths())
-                    .isEqualTo(earned ? 10 * task.item().points() : 0);
+                    .isEqualTo(earned ? 10 * task.item().points().intValueExact() : 0);
             assertThat(task.checks())
                     .filteredOn(CheckReport::showsClassicMistake)
                     .noneMatch(task::isAdvice);

@@ -118,7 +118,7 @@ public final class ReferenceCheck {
         report.unmetGuarantees().forEach(check -> losses.add(Loss.of(check)));
         report.bonusProblem().ifPresent(problem -> losses.add(Loss.of("the bonus cannot be graded: " + problem)));
         report.items().stream()
-                .filter(task -> task.checks().isEmpty() && task.item().points() > 0)
+                .filter(task -> task.checks().isEmpty() && task.item().hasPoints())
                 .forEach(task -> losses.add(Loss.of("the task " + task.item().id() + " has points, but no check")));
         return losses;
     }

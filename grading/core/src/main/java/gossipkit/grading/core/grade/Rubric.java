@@ -148,16 +148,19 @@ public final class Rubric {
                 + sharing.stream()
                         .mapToDouble(check -> weight.applyAsDouble(check) * lostPart(check, weights))
                         .sum();
-        double shared = item.points() * (checks.stream().anyMatch(CheckReport::essential) ? 1 - QUARTER : 1);
+        double shared =
+                item.points().doubleValue() * (checks.stream().anyMatch(CheckReport::essential) ? 1 - QUARTER : 1);
 
         Points points = Points.of(item.points());
         boolean allOrNothing = shares == 0;
         if (checks.isEmpty()
                 || checks.stream().anyMatch(check -> !check.passed() && (check.essential() || allOrNothing))) {
             points = Points.ZERO;
-        } else if (lost > 0 && item.points() > 0) {
-            points = new Points(
-                    Math.min(rounded(item.points() - shared * lost / shares).tenths(), points.tenths() - 1));
+        } else if (lost > 0 && item.hasPoints()) {
+            points = new Points(Math.min(
+                    rounded(item.points().doubleValue() - shared * lost / shares)
+                            .tenths(),
+                    points.tenths() - 1));
         }
 
         boolean isWeighted = checks.stream()

@@ -217,6 +217,16 @@ public final class CardNode {
         return new BigDecimal(text);
     }
 
+    /** What a task is worth: a number that is not negative, with at most one decimal. */
+    BigDecimal points() {
+        String text = node instanceof ScalarNode scalar ? scalar.getValue().strip() : "";
+        if (!text.matches("\\d{1,9}(\\.\\d0*)?")) {
+            throw wrongKey("must be a number from 0 with at most one decimal"
+                    + (text.isEmpty() ? "" : ", not " + Harmless.part(text, WORD_CHARS_MAX)));
+        }
+        return TaskPoints.plain(new BigDecimal(text));
+    }
+
     /** A whole number in those bounds. */
     int number(int least, int most) {
         return number(least, most, "");

@@ -93,7 +93,7 @@ public final class CheckWeights {
                     .wrongKey("lacks " + String.join(", ", missing) + ". A new test takes points from the"
                             + " others, so give it a weight, such as \"" + missing.get(0)
                             + ": 1\". With 0, no points move");
-        } else if (item.points() > 0
+        } else if (item.hasPoints()
                 && checks.stream().allMatch(check -> of(check.id()).signum() == 0)) {
             throw task.get(WEIGHTS)
                     .wrongKey("are all 0: raise one, or give the points of " + item.id() + " to other tasks");

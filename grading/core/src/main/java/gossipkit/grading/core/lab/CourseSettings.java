@@ -75,6 +75,13 @@ public final class CourseSettings {
         return configuredLabs.keySet();
     }
 
+    /** Whether that text of a {@code course.yaml} gives a pass mark to the lab, which need not exist yet. */
+    public static boolean setsPassMark(String file, String text, String lab) {
+        return CardNode.readIfAny(file, text).stream()
+                .flatMap(root -> root.values().stream())
+                .anyMatch(value -> value.startsWith("/" + LABS + "/" + lab + "/passMark="));
+    }
+
     public Lab applyTo(Lab original) {
         return configuredLabs.getOrDefault(
                 original.id(),

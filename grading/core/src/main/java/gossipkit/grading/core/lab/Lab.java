@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.UsageError;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +90,7 @@ public record Lab(
     /** The same as a course sets it. What is dropped is not in it. */
     Lab with(
             int mark,
-            ToIntFunction<Item> points,
+            Function<Item, BigDecimal> points,
             List<ClassicMistake> mistakes,
             CourseTerms others,
             JavaRelease release) {
@@ -218,7 +219,7 @@ public record Lab(
 
     /** The same with no points for the tasks that this grader cannot grade. */
     Lab withVisiblePoints() {
-        return with(passMark, task -> withholds(task) ? 0 : task.points(), classicMistakes, terms, java);
+        return with(passMark, task -> withholds(task) ? BigDecimal.ZERO : task.points(), classicMistakes, terms, java);
     }
 
     /** The teacher's project. That of a lab which was written for the kit is empty. */

@@ -5,8 +5,10 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.remote.wire.Contract;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,17 +81,14 @@ public final class LabCard {
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
                 .toList();
         part.find("clauses").map(CardNode::entries).orElse(Map.of()).forEach((id, node) -> addClause(id, node, rules));
+        Map<String, BigDecimal> stated = statedPoints(part.get("items"), imported.isPresent() ? 0 : 1);
+        Map<String, BigDecimal> points = TaskPoints.scaled(stated);
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
             if (imported.isEmpty()) {
                 CheckWeights.refuseIn(item);
             }
-            items.add(new Item(
-                    id,
-                    bonus,
-                    items.size() + 1,
-                    item.get("category").text(),
-                    points(item.get("points"), imported.isPresent() ? 0 : 1)));
+            items.add(new Item(id, bonus, items.size() + 1, item.get("category").text(), points.get(id)));
             (imported.isPresent() ? item.find("essential") : Optional.of(item.get("essential")))
                     .ifPresent(check -> essential.add(id + "." + check.text()));
             item.find("hints")
@@ -107,6 +106,7 @@ public final class LabCard {
                 imported.isPresent() ? List.of() : parameters(part.get("constructor")),
                 rules,
                 List.copyOf(items),
+                Collections.unmodifiableMap(stated),
                 part.find("queries").map(node -> methods(node, type)).orElse(List.of()),
                 part.find("calls").map(CardNode::texts).orElse(List.of()),
                 part.find("view").map(CardNode::text),
@@ -137,12 +137,25 @@ public final class LabCard {
         return tag.text();
     }
 
-    private static int points(CardNode points, int least) {
-        if (points.number() < least) {
-            throw points.wrong(
+    private static Map<String, BigDecimal> statedPoints(CardNode items, int least) {
+        Map<String, BigDecimal> stated = new LinkedHashMap<>();
+        items.entries().forEach((id, item) -> stated.put(id, points(item.get("points"), least)));
+        long withPoints =
+                stated.values().stream().filter(points -> points.signum() > 0).count();
+        if (withPoints > TaskPoints.TASKS_MAX) {
+            throw items.wrongKey("has " + withPoints + " tasks with points, but only " + TaskPoints.TASKS_MAX
+                    + " can each be worth " + TaskPoints.TENTH + " of the 100. Merge tasks, or remove some");
+        }
+        return stated;
+    }
+
+    private static BigDecimal points(CardNode node, int least) {
+        BigDecimal points = node.points();
+        if (points.intValue() < least) {
+            throw node.wrong(
                     "must be at least " + least + ". To drop a task, give it 0 points in the course.yaml of a course");
         }
-        return points.number();
+        return points;
     }
 
     private void addClause(String id, CardNode clause, List<Rule> rules) {

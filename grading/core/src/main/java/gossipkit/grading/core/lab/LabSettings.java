@@ -51,11 +51,14 @@ final class LabSettings {
     /** Applies the settings to a lab as its {@code lab.yaml} defines it. */
     static Lab apply(CardNode settings, Lab original, Optional<String> course) {
         Map<String, CardNode> keys = keys(settings, original);
-        Map<String, Integer> points =
-                find(keys, POINTS).map(node -> points(node, original)).orElse(Map.of());
-        SortedSet<String> dropped = new TreeSet<>(points.keySet());
+        Optional<CardNode> ofCourse =
+                find(keys, POINTS).filter(node -> !node.entriesIfAny().isEmpty());
+        Map<String, BigDecimal> points =
+                ofCourse.map(node -> points(node, original)).orElse(Map.of());
+        SortedSet<String> dropped = new TreeSet<>();
         // A task is dropped by giving it 0 points.
-        dropped.removeIf(item -> points.get(item) > 0);
+        ofCourse.ifPresent(node -> dropped.addAll(node.entries().keySet()));
+        dropped.removeIf(item -> points.get(item).signum() > 0);
         Prerequisites prerequisites = Prerequisites.of(original);
         boolean keepsGuarantees = find(keys, GUARANTEES)
                 .map(CardNode::yesOrNo)
@@ -103,22 +106,25 @@ final class LabSettings {
         return Optional.ofNullable(keys.get(key));
     }
 
-    /** The points must add up to 100, because marks, pass marks and gradebooks all assume that. */
-    private static Map<String, Integer> points(CardNode all, Lab original) {
-        Map<String, Integer> points = new HashMap<>();
+    /**
+     * The points of all tasks: the course's, or else those that lab.yaml states. They must add up to 100, because marks,
+     * pass marks and gradebooks all assume that.
+     */
+    private static Map<String, BigDecimal> points(CardNode all, Lab original) {
+        Map<String, BigDecimal> points = new HashMap<>();
+        original.parts().forEach(part -> points.putAll(part.statedPoints()));
         all.entriesAmong(original.items().stream().map(Item::id).toList(), "task")
-                .forEach((item, node) -> points.put(item, node.number(0, TOTAL)));
+                .forEach((item, node) -> points.put(item, node.points()));
         for (Part part : original.parts()) {
             boolean bonus = !part.equals(original.exercise());
             List<String> taskPoints = part.items().stream()
-                    .map(item -> item.id() + " " + points.getOrDefault(item.id(), item.points()))
+                    .map(item -> item.id() + " " + points.get(item.id()))
                     .toList();
-            int sum = part.items().stream()
-                    .mapToInt(item -> points.getOrDefault(item.id(), item.points()))
-                    .sum();
-            if (sum != TOTAL && !(bonus && sum == 0)) {
+            BigDecimal sum = TaskPoints.sum(part.items().stream().map(item -> points.get(item.id())));
+            BigDecimal lack = TaskPoints.ALL.subtract(sum);
+            if (lack.signum() != 0 && !(bonus && sum.signum() == 0)) {
                 throw all.wrongKey("of " + (bonus ? "the bonus of " : "") + original + " add up to " + sum + ", not to "
-                        + TOTAL + ": " + (sum < TOTAL ? "add " : "take away ") + Math.abs(TOTAL - sum) + ". They are "
+                        + TOTAL + ": " + (lack.signum() > 0 ? "add " : "take away ") + lack.abs() + ". They are "
                         + String.join(", ", taskPoints));
             }
         }
@@ -209,7 +215,7 @@ final class LabSettings {
         lab.classicMistakes().forEach(mistake -> letters.add(mistake.letter()));
         ObjectNode points = settings.putObject(POINTS);
         // Here, 0 would drop a task that lab.yaml keeps without points.
-        lab.items().stream().filter(item -> item.points() > 0).forEach(item -> points.put(item.id(), item.points()));
+        lab.items().stream().filter(Item::hasPoints).forEach(item -> points.put(item.id(), item.points()));
         terms.dropped().stream()
                 .filter(item -> !item.equals(Item.GUARANTEES.id())
                         && !terms.droppedChecks().contains(item))

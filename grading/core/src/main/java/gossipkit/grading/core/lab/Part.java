@@ -1,10 +1,12 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.remote.wire.Contract;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 
 /**
  * What a lab asks of one class of the learner's.
@@ -14,6 +16,7 @@ import java.util.function.ToIntFunction;
  * @param constructor the parameters of its one public constructor
  * @param rules the rules that it has to follow, in the order of the instructions
  * @param items what it is marked by, in that order
+ * @param statedPoints the points of each item in lab.yaml, by its id, before they are scaled to add up to 100
  * @param view the method that checks ask after most calls, if there is one: it takes no arguments and changes nothing
  * @param queries the names of the methods that only read an object's state
  * @param calls the ids of those items that call what only this part of the lab has
@@ -26,6 +29,7 @@ public record Part(
         List<Class<?>> constructor,
         List<Rule> rules,
         List<Item> items,
+        Map<String, BigDecimal> statedPoints,
         List<String> queries,
         List<String> calls,
         Optional<String> view,
@@ -58,12 +62,13 @@ public record Part(
     public record Determinism(String rule, String check) {}
 
     /** The same with other points. The items that stay keep their numbers. */
-    Part with(ToIntFunction<Item> points, CourseTerms terms) {
+    Part with(Function<Item, BigDecimal> points, CourseTerms terms) {
         List<Item> set = items.stream()
                 .filter(item -> !terms.drops(item.id()))
-                .map(item -> new Item(item.id(), item.bonus(), item.number(), item.category(), points.applyAsInt(item)))
+                .map(item -> new Item(item.id(), item.bonus(), item.number(), item.category(), points.apply(item)))
                 .toList();
-        return new Part(className, type, constructor, rules, set, queries, calls, view, determinism, imported);
+        return new Part(
+                className, type, constructor, rules, set, statedPoints, queries, calls, view, determinism, imported);
     }
 
     /** What can be called on the class, as both ends of a pipe know it. */
@@ -87,7 +92,7 @@ public record Part(
     }
 
     /** What all its items are worth. */
-    public int points() {
-        return items.stream().mapToInt(Item::points).sum();
+    public BigDecimal points() {
+        return TaskPoints.sum(items.stream().map(Item::points));
     }
 }

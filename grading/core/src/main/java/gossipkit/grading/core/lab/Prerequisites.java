@@ -56,7 +56,7 @@ public final class Prerequisites {
     public List<Item> ofGuarantees() {
         List<Item> first = new ArrayList<>();
         for (Item item : lab.exercise().items()) {
-            if (first.stream().mapToInt(Item::points).sum() < lab.passMark()) {
+            if (TaskPoints.sum(first.stream().map(Item::points)).intValue() < lab.passMark()) {
                 first.add(item);
             }
         }

@@ -10,7 +10,8 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Marking;
-import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.lab.TaskPoints;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -239,8 +240,8 @@ public record GradeReport(
     }
 
     /** What the items of this report are worth: 100 unless only one was asked for. */
-    public int maxScore() {
-        return items.stream().mapToInt(item -> item.item().points()).sum();
+    public BigDecimal maxScore() {
+        return TaskPoints.sum(items.stream().map(item -> item.item().points()));
     }
 
     /** Those of the exercise and of the bonus. */
@@ -271,7 +272,9 @@ public record GradeReport(
 
     /** Whether the work counts as 0. A starter that is a correct solution of all that the course grades does not. */
     public boolean isUntouchedStarter() {
-        if (files.filter(FileSelection::isStarter).isEmpty() || !isOfWholeLab() || maxScore() == 0) {
+        if (files.filter(FileSelection::isStarter).isEmpty()
+                || !isOfWholeLab()
+                || maxScore().signum() == 0) {
             return false;
         }
         // A starter may pass all tests that learners get. It is then correct only if the course drops the real work.
@@ -343,7 +346,7 @@ public record GradeReport(
 
     /** What the bonus is worth; 0 if the lab has none. */
     public int bonusMax() {
-        return lab().bonus().map(Part::points).orElse(0);
+        return lab().bonus().map(part -> part.points().intValueExact()).orElse(0);
     }
 
     /** What the bonus items earned, whichever were graded. */

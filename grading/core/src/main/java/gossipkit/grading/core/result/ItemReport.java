@@ -77,7 +77,7 @@ public record ItemReport(
 
     /** How many checks failed, in words; empty if none did. */
     public String remark() {
-        String none = item.points() == 0 ? "only your instructor has its checks" : "no checks";
+        String none = item.hasPoints() ? "no checks" : "only your instructor has its checks";
         if (isFull() && !advice.isEmpty()) {
             return "done, with advice";
         }

@@ -21,6 +21,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +108,7 @@ class RubricTest {
         int tenths =
                 report.items().stream().mapToInt(item -> item.points().tenths()).sum();
         assertThat(report.score().tenths()).isEqualTo(tenths).isEqualTo(812);
-        assertThat(report.maxScore()).isEqualTo(100);
+        assertThat(report.maxScore()).isEqualTo("100");
         assertThat(report.passed()).isTrue();
         assertThat(report.xp()).isEqualTo(162);
     }
@@ -127,7 +128,7 @@ class RubricTest {
         GradeReport more = report(Rubric.items(
                 Swim.LAB, results(Swim.item("refutation"), "E S2 s3"), Optional.of(Swim.item("refutation"))));
 
-        assertThat(half.maxScore()).isEqualTo(15);
+        assertThat(half.maxScore()).isEqualTo("15");
         assertThat(half.passed()).isFalse();
         assertThat(more.passed()).isTrue();
     }
@@ -153,7 +154,7 @@ class RubricTest {
     void aCachedGradeLosesWhatTheCourseHasDropped() {
         GradeReport report = versions("points: {merge: 35, restart: 0}", "");
 
-        assertThat(report.maxScore()).isEqualTo(100);
+        assertThat(report.maxScore()).isEqualTo("100");
         assertThat(report.score()).hasToString("100.0");
         assertThat(report.guarantees()).map(CheckReport::id).isNotEmpty().noneMatch(id -> id.contains("restart"));
         assertThat(versions("guarantees: false", "guarantee.*").passed()).isTrue();
@@ -256,7 +257,12 @@ class RubricTest {
     @Test
     void aKeptGradeIsWorthWhatTheCardSaysToday() {
         Item today = Swim.item("leave");
-        Item before = new Item(today.id(), false, today.number(), today.category(), today.points() + 7);
+        Item before = new Item(
+                today.id(),
+                false,
+                today.number(),
+                today.category(),
+                today.points().add(BigDecimal.TEN));
         List<CheckReport> passed = CheckCatalogue.of(Swim.LAB).of(today).stream()
                 .map(CheckResult::passed)
                 .map(CheckReport::of)

@@ -45,7 +45,7 @@ public class CourseSettingsTest {
         Lab lab = versions("passMark: 50 %, points: {merge: 35, restart: 0}");
 
         assertThat(lab.passMark()).isEqualTo(50);
-        assertThat(lab.item("merge").orElseThrow().points()).isEqualTo(35);
+        assertThat(lab.item("merge").orElseThrow().points()).isEqualTo("35");
         assertThat(lab.item("restart")).isEmpty();
         assertThat(lab.guarantees()).hasSameSizeAs(CARD.guarantees());
         assertThat(lab.guarantees())
@@ -145,7 +145,7 @@ public class CourseSettingsTest {
             labs:/  versions:/    points: {merge:25}        | 3: put a space after the colon in "merge:25"
             labs:/  versions:/    points:/      restart: 0  | 3: points of versions add up to 90, not to 100: add 10
             labs:/  swim:/    points: {auto_tune: 30}       | 3: points of the bonus of swim add up to 105
-            labs:/  versions:/    points: {merge: 12.5}     | 3: merge must be a whole number from 0 to 100, not 12.5
+            labs:/  versions:/    points: {merge: 12.55}    | 3: merge must be a number from 0 with at most one decimal, not 12.55
             labs:/  versions:/    passMark: 101             | 3: passMark must be a whole number from 0 to 100
             labs:/  versions:/    passMark:                 | 3: passMark must be a whole number
             labs:/  versions:/    hints: -1                 | 3: hints must be a whole number from 0 to 3

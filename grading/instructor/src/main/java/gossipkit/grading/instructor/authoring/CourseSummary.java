@@ -9,6 +9,8 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
+import gossipkit.grading.core.lab.TaskPoints;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -122,7 +124,7 @@ public record CourseSummary(Lab lab, Lab card) {
                         "maxIfNotPassed is not below the pass mark, so a mark without a pass can look like a pass"));
         List<Item> needed = Prerequisites.of(card).ofGuarantees();
         String tasks = needed.stream().map(Item::task).collect(Collectors.joining(", ", "tasks ", ""));
-        int worth = pointsOf(needed);
+        BigDecimal worth = pointsOf(needed);
         boolean lacksTask = needed.stream().anyMatch(droppedTasks()::contains);
         if (lab.terms().drops(Item.GUARANTEES.id())) {
             lines.add("the guarantees are not checked" + (lacksTask ? ": they need " + tasks : "")
@@ -156,14 +158,13 @@ public record CourseSummary(Lab lab, Lab card) {
     }
 
     private boolean reachesPassMarkWithoutLast(List<Item> needed) {
-        return !needed.isEmpty() && pointsOf(needed.subList(0, needed.size() - 1)) >= lab.passMark();
+        return !needed.isEmpty()
+                && pointsOf(needed.subList(0, needed.size() - 1)).intValue() >= lab.passMark();
     }
 
-    private int pointsOf(List<Item> tasks) {
-        return tasks.stream()
-                .flatMap(item -> lab.item(item.id()).stream())
-                .mapToInt(Item::points)
-                .sum();
+    private BigDecimal pointsOf(List<Item> tasks) {
+        return TaskPoints.sum(
+                tasks.stream().flatMap(item -> lab.item(item.id()).stream()).map(Item::points));
     }
 
     private List<Item> droppedTasks() {

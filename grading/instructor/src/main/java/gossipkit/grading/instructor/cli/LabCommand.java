@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
@@ -20,6 +21,7 @@ import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
 import gossipkit.grading.instructor.publish.ProjectContent;
 import gossipkit.grading.instructor.review.TestsOnlyReview;
+import gossipkit.grading.mutation.GradedMutants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,7 +140,7 @@ final class LabCommand extends Subcommand {
                 testsOnly);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {
-            LabImport lab = new LabImport(course, name, progress::show);
+            LabImport lab = new LabImport(course, name, alone -> bareCallPoints(name, alone), progress::show);
             summary = update
                     ? lab.update(folder, options)
                     : lab.from(
@@ -148,16 +150,37 @@ final class LabCommand extends Subcommand {
             summary += lab.tryHandout(ProjectContent.ofNewHandout(course.labs().resolve(name)), folder);
             if (new ProjectFolder(course.labs().resolve(name)).isTestsOnly()) {
                 progress.show("grading your tests");
-                // Only a new process has the new lab on its class path.
-                List<String> review =
-                        List.of("lab", "review", name, "--course", course.root().toString());
-                Program.Result run = new Program(KitProcess.command(List.of("-XX:-PrintWarnings"), review))
-                        .mergingErrors()
-                        .run();
+                Program.Result run = inNewProcess("review", name, course);
                 summary += (run.succeeded() ? "\n" : "\nYour own tests were not graded: ") + run.output();
             }
         }
         terminal.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
+        return ExitStatus.OK.code();
+    }
+
+    /** Only a new process has the new lab on its class path. */
+    private static Program.Result inNewProcess(String step, String name, CourseFolder course) throws IOException {
+        List<String> line = List.of("lab", step, name, "--course", course.root().toString());
+        return new Program(KitProcess.command(List.of("-XX:-PrintWarnings"), line))
+                .mergingErrors()
+                .run();
+    }
+
+    private static int bareCallPoints(String name, CourseFolder course) throws IOException {
+        Program.Result run = inNewProcess("estimate", name, course);
+        if (!run.succeeded()) {
+            throw new GraderFault(
+                    "the pass mark of " + name + " cannot be chosen, so nothing was written: " + run.output());
+        }
+        // The JVM may print notices first.
+        List<String> lines = run.output().lines().toList();
+        return Integer.parseInt(lines.get(lines.size() - 1));
+    }
+
+    @Command(name = "estimate", hidden = true, description = "Print the points of tests that check nothing.")
+    int estimate(@Parameters(index = "0") String name) {
+        double share = new GradedMutants(equipment.kit(), Labs.whole(name)).shareOfBareCalls();
+        terminal.println(Long.toString(Math.round(100 * share)));
         return ExitStatus.OK.code();
     }
 

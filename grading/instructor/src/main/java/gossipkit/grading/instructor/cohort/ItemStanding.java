@@ -43,7 +43,7 @@ public record ItemStanding(Item item, int graded, long tenths, int full, int zer
     }
 
     private double success() {
-        return (double) tenths / item.points();
+        return tenths / item.points().doubleValue();
     }
 
     /** The mean of their points, to two decimals. */

@@ -96,9 +96,11 @@ final class LastTables {
     /** Whether the reports have a course's name or deadline, or other points or another pass mark than that lab. */
     boolean seemToUseCourse(Lab plain) {
         boolean otherPoints = report.path("items").findParents("maxPoints").stream()
-                .anyMatch(task -> plain.item(task.path("id").asText())
-                        .filter(item -> item.points() != task.path("maxPoints").asInt())
-                        .isPresent());
+                .anyMatch(task -> plain.parts().stream()
+                        .flatMap(part -> Stream.ofNullable(
+                                part.statedPoints().get(task.path("id").asText())))
+                        .anyMatch(points ->
+                                points.compareTo(task.path("maxPoints").decimalValue()) != 0));
         return report.has("course")
                 || report.has("deadline")
                 || report.path("passMark").asInt(plain.passMark()) != plain.passMark()

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.report.text.MarkdownText;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -141,15 +142,16 @@ final class CourseInstructions {
 
     /** Writes the course's points into the task's heading, the links to that heading, and the table. */
     private String withPoints(String page, Item item, Words words) {
-        int points = lab.item(item.id()).map(Item::points).orElse(0);
+        BigDecimal points = lab.item(item.id()).map(Item::points).orElse(BigDecimal.ZERO);
+        String inAnchor = points.toString().replace(".", "");
         String id = Pattern.quote(item.id());
-        String heading = "(?m)^(#+ (?:Task|Tâche) " + item.task() + "\\h?: " + id + " \\()\\d+( points\\))$";
+        String heading = "(?m)^(#+ (?:Task|Tâche) " + item.task() + "\\h?: " + id + " \\()[\\d.]+( points\\))$";
         String text = page.replaceAll(heading, "$1" + points + "$2")
                 .replaceAll(
-                        "(?i)(#(?:task|tâche)-" + item.task() + "--?" + id + "-)\\d+(-points)", "$1" + points + "$2")
+                        "(?i)(#(?:task|tâche)-" + item.task() + "--?" + id + "-)\\d+(-points)", "$1" + inAnchor + "$2")
                 .replaceAll("(?m)^(\\| " + item.task() + " \\| `" + id + "` \\| [^|]+ \\| )\\d+", "$1" + points)
                 .replaceAll("(?m)^(\\| " + item.task() + " `" + id + "` \\| )\\d+", "$1" + points);
-        return points > 0 ? text : addBelow(Pattern.compile(heading), text, noteOnDropped(item, words));
+        return points.signum() > 0 ? text : addBelow(Pattern.compile(heading), text, noteOnDropped(item, words));
     }
 
     private String noteOnDropped(Item item, Words words) {

@@ -91,11 +91,11 @@ final class InstructionsReview {
     }
 
     private static String heading(Item item) {
-        return "### Task %s: %s (%d points)".formatted(item.task(), item.id(), item.points());
+        return "### Task %s: %s (%s points)".formatted(item.task(), item.id(), item.points());
     }
 
     private static String row(Item item) {
-        return "| %s | `%s` | %s | %d |".formatted(item.task(), item.id(), item.category(), item.points());
+        return "| %s | `%s` | %s | %s |".formatted(item.task(), item.id(), item.category(), item.points());
     }
 
     private static String anchor(String rule) {

@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.lab.TaskPoints;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -18,6 +19,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +35,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Checks for {@code kit verify} that the points, rules, hints and classic mistakes in lab.yaml fit the checks. */
 final class LabYamlReview {
 
-    private static final int POINTS = 100;
     private static final int HINTS = 3;
     private static final int HINT_CHARS_MIN = 30;
     private static final int HINT_CHARS_MAX = 180;
@@ -67,8 +68,9 @@ final class LabYamlReview {
 
     private void reviewPart(Part part) {
         String section = part.equals(lab.exercise()) ? "\nexercise:" : "\nbonus:";
-        if (part.points() != POINTS) {
-            flaws.add(card.flaw("the tasks have " + part.points() + " points, not " + POINTS, section, " items:"));
+        BigDecimal stated = TaskPoints.sum(part.statedPoints().values().stream());
+        if (!stated.equals(TaskPoints.ALL)) {
+            flaws.add(card.flaw("the tasks have " + stated + " points, not " + TaskPoints.ALL, section, " items:"));
         }
         for (Item item : part.items()) {
             boolean hasEssential = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));

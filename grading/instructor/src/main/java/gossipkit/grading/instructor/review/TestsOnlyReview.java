@@ -11,7 +11,6 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
-import gossipkit.grading.mutation.GradedMutants;
 import gossipkit.grading.mutation.ResultStore;
 import gossipkit.grading.report.owntests.OwnTestsReport;
 import gossipkit.grading.report.owntests.OwnTestsText;
@@ -48,20 +47,12 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
                                 + "\n" + String.join("\n", grade.reasons()).indent(2) + REMEDY);
     }
 
-    /** The text that an import prints last: the grade of the teacher's tests, and advice on the pass mark. */
+    /** The text that an import prints last: the grade of the teacher's tests. */
     public String text() {
-        // Bare calls are tests that merely call the code. The advised pass mark is halfway from their points to 100.
-        long bareCallPoints = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
-        String advice = bareCallPoints == 100
-                ? "Write mutants that give wrong results."
-                : "The passMark in lab.yaml is " + lab.passMark() + ". A good one is " + (100 + bareCallPoints + 1) / 2
-                        + " or more.";
         // A learner's test may need what fails here, such as a private data file.
         String faults =
                 grade().reasons().stream().map("\n  scores nothing: "::concat).collect(Collectors.joining());
-        return warning().orElse("Your own tests get 100 as a submission." + faults)
-                + "\nBare calls with one weak assertion earn an estimated " + bareCallPoints
-                + " points, from mutants that throw, loop or return null.\n" + advice;
+        return warning().orElse("Your own tests get 100 as a submission." + faults);
     }
 
     private Grade grade() {

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.TaskPoints;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;
@@ -67,7 +68,10 @@ public final class StoredScores {
             int score = code.contains("TODO") ? 0 : Integer.parseInt(code.replaceAll("\\D", ""));
             Optional<String> obstacle = Optional.of("it breaks a guarantee").filter(any -> score % 10 == 5);
             book.inputs().add(one.name(), Input.CODE, GradeKey.hash(sources));
-            book.enter(one.name(), Work.CODE, new Score(Points.of(score), 100, "read", "read", obstacle, true, false));
+            book.enter(
+                    one.name(),
+                    Work.CODE,
+                    new Score(Points.of(score), TaskPoints.ALL, "read", "read", obstacle, true, false));
         } catch (Ungradable why) {
             book.withhold(one.name(), why.reason());
         }

@@ -48,7 +48,7 @@ class CourseInstructionsTest {
     void theInstructionsOfEachLabTellWhatTheCourseSets(Lab card) {
         Item first = card.items().get(0);
         Item second = card.items().get(1);
-        int both = first.points() + second.points();
+        int both = first.points().add(second.points()).intValueExact();
 
         String page = page(
                 card,
@@ -102,7 +102,8 @@ class CourseInstructionsTest {
         List<Item> tasks = card.exercise().items();
         for (Item task : tasks) {
             Item heir = tasks.get((tasks.indexOf(task) + 1) % tasks.size());
-            String points = "points: {%s: 0, %s: %d}".formatted(task.id(), heir.id(), task.points() + heir.points());
+            String points = "points: {%s: 0, %s: %s}"
+                    .formatted(task.id(), heir.id(), task.points().add(heir.points()));
             String page = page(card, "README.md", points).replaceAll("\\s+", " ");
             MatchResult needed = Pattern.compile("# Guarantees .*?[Tt]asks (\\d) to (\\d)")
                     .matcher(page)

@@ -157,6 +157,7 @@ class StaleLabTest {
                 part.constructor(),
                 part.rules().subList(1, part.rules().size()),
                 part.items(),
+                part.statedPoints(),
                 part.queries(),
                 part.calls(),
                 part.view(),

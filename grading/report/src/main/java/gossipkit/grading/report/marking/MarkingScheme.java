@@ -184,7 +184,7 @@ public record MarkingScheme(
     }
 
     private Points limitFor(Score score) {
-        return limit.orElse(FULL).percent(BigDecimal.valueOf(score.maxPoints()));
+        return limit.orElse(FULL).percent(score.maxPoints());
     }
 
     /** What a score counts as, and why. The reason is empty if the score counts in full. */

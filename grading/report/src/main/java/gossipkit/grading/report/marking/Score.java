@@ -1,6 +1,8 @@
 package gossipkit.grading.report.marking;
 
+import gossipkit.grading.core.lab.TaskPoints;
 import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -15,7 +17,7 @@ import java.util.Optional;
  */
 public record Score(
         Points points,
-        int maxPoints,
+        BigDecimal maxPoints,
         String result,
         String summand,
         Optional<String> obstacle,
@@ -26,7 +28,7 @@ public record Score(
 
     /** A score out of 100 that passes by its points alone. */
     public static Score of(Points points, String result) {
-        return new Score(points, PERCENT, result, result, Optional.empty(), true, false);
+        return new Score(points, TaskPoints.ALL, result, result, Optional.empty(), true, false);
     }
 
     public Score withCause(String cause) {

@@ -40,7 +40,7 @@ public final class ItemTable {
                 report.item().id(),
                 report.item().category());
         String points = String.format(
-                Locale.ROOT, "%5s / %2d", report.points(), report.item().points());
+                Locale.ROOT, "%5s / %2s", report.points(), report.item().points());
         if (paint.columns() < COLUMNS_WITH_BARS_MIN) {
             return (name.substring(0, width + 3) + points + "  "
                             + remark(report)

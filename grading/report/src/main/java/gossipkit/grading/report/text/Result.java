@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.TaskPoints;
 import gossipkit.grading.core.result.Advice;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -114,7 +115,7 @@ public final class Result {
     }
 
     private static String word(GradeReport report) {
-        if (report.maxScore() == 0
+        if (report.maxScore().signum() == 0
                 && isSuccess(report)
                 && report.items().stream().anyMatch(task -> report.lab().withholds(task.item()))) {
             return "compiles";
@@ -181,12 +182,13 @@ public final class Result {
     }
 
     private static String tooFew(GradeReport report) {
-        return "fewer than " + passMark(report) + (report.maxScore() == 100 ? " points" : " of the points");
+        return "fewer than " + passMark(report)
+                + (report.maxScore().equals(TaskPoints.ALL) ? " points" : " of the points");
     }
 
     /** How many points pass, or which share of them if only one item was graded. */
     private static String passMark(GradeReport report) {
-        return report.lab().passMark() + (report.maxScore() == 100 ? "" : " %");
+        return report.lab().passMark() + (report.maxScore().equals(TaskPoints.ALL) ? "" : " %");
     }
 
     /** What prevents the pass, apart from the points: {@code it shows the symptom of classic mistake A (no indirect probe)}. */

@@ -108,7 +108,7 @@ class MarkingSchemeTest {
 
     @Test
     void aGraderWithoutSomeTasksJudgesTheShareOfThePoints() {
-        Score visible = new Score(Points.of(50), 60, "passed", "50", Optional.empty(), true, false);
+        Score visible = new Score(Points.of(50), BigDecimal.valueOf(60), "passed", "50", Optional.empty(), true, false);
 
         assertThat(mark("maxIfNotPassed: 30", visible).points()).isEqualTo(Points.of(50));
         assertThat(mark("maxIfNotPassed: 30, passMark: 90", visible).points()).isEqualTo(Points.of(18));

@@ -145,12 +145,12 @@ public final class Reports {
         List<ItemReport> tasks = new ArrayList<>();
         int toLose = tenths;
         for (Item task : Swim.LAB.exercise().items()) {
-            int lost = Math.min(toLose, 10 * task.points());
+            int lost = Math.min(toLose, Points.of(task.points()).tenths());
             toLose -= lost;
             CheckReport check = lost == 0
                     ? check(task, "good", Outcome.PASSED)
                     : check(task, "wrong", Outcome.FAILED, broken("S1"));
-            tasks.add(item(task, 10 * task.points() - lost, check));
+            tasks.add(item(task, Points.of(task.points()).tenths() - lost, check));
         }
         return report(Verdict.GRADED, "", tasks.toArray(ItemReport[]::new));
     }

@@ -61,7 +61,7 @@ def read_report(reports, passed):
 
 def row(name, passed, points, points_max):
     """Classroom 50 takes whole numbers only, so it gets ten times the points."""
-    return {"test-name": name, "passed": passed, "score": round(10 * points), "max-score": 10 * points_max}
+    return {"test-name": name, "passed": passed, "score": round(10 * points), "max-score": round(10 * points_max)}
 
 
 def result(report, mark):
@@ -70,7 +70,7 @@ def result(report, mark):
         for item in report["items"]
     ]
     rows.append(row("lab passed: enough points, all guarantees, no classic mistake", report["passed"], 0, 0))
-    return result_file(round(10 * mark), 10 * report["maxScore"], rows)
+    return result_file(round(10 * mark), round(10 * report["maxScore"]), rows)
 
 
 def result_file(score, score_max, rows):
