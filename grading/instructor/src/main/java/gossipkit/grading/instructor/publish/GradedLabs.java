@@ -26,7 +26,8 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
     /** The longest time to grade all labs. A handout may have labs of a course that is not loaded. */
     public long minutes() {
         return only.map(List::of).orElse(names).stream()
-                .mapToLong(name -> Labs.has(name) ? WorstCaseTime.minutes(Labs.of(name)) : MINUTES_OF_UNKNOWN_LAB)
+                .mapToLong(
+                        name -> Labs.has(name) ? WorstCaseTime.minutes(Labs.of(name), false) : MINUTES_OF_UNKNOWN_LAB)
                 .sum();
     }
 

@@ -12,15 +12,19 @@ import java.util.stream.Stream;
 public final class WorstCaseTime {
 
     /** Learners' tests have their limit twice: to find their kills, and to confirm them. */
-    public static final Duration OF_OWN_TESTS = Limits.COMPUTING_OF_TESTS.multipliedBy(2);
+    private static final Duration OF_OWN_TESTS = Limits.COMPUTING_OF_TESTS.multipliedBy(2);
 
     /** Time for starting and compiling, and for the runs that explain a failure. */
     private static final Duration OVERHEAD = Duration.ofMinutes(2);
 
     private WorstCaseTime() {}
 
-    /** In minutes on one core, rounded up. A task's visible and hidden checks each count with a limit of their own. */
-    public static long minutes(Lab lab) {
+    /**
+     * In minutes on one core, rounded up. A task's visible and hidden checks each count with a limit of their own.
+     *
+     * @param withOwnTests whether the learner's tests are graded beside the code
+     */
+    public static long minutes(Lab lab, boolean withOwnTests) {
         if (lab.isTestsOnly()) {
             return OVERHEAD.plus(OF_OWN_TESTS).toMinutes();
         }
@@ -30,7 +34,7 @@ public final class WorstCaseTime {
                 .values()
                 .stream()
                 .map(checks -> RunKind.of(lab).computingMax(lab, checks))
-                .reduce(OVERHEAD, Duration::plus);
+                .reduce(withOwnTests ? OVERHEAD.plus(OF_OWN_TESTS) : OVERHEAD, Duration::plus);
         return total.minusNanos(1).toMinutes() + 1;
     }
 }
