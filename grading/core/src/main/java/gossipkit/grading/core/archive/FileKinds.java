@@ -39,9 +39,10 @@ public final class FileKinds {
         return !isArchive(file) && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
     }
 
-    /** Whether the file may hold the rows of a test: it ends in csv, tsv, psv, dat, data or txt, or has no ending. */
+    /** Whether the file may hold the rows of a test, or is a handout's list of projects. The search reads both. */
     public static boolean mayBeData(String path) {
-        return path.toLowerCase(Locale.ROOT).matches(".*\\.([ctp]sv|dat|data|txt)|(.*/)?[^./]+");
+        return path.toLowerCase(Locale.ROOT)
+                .matches(".*\\.([ctp]sv|dat|data|txt)|(.*/)?([^./]+|grading/projects\\.json)");
     }
 
     public static boolean mayHoldSource(String path) {

@@ -26,6 +26,11 @@ public record ProjectOutline(
         return ClassFiles.packageName(mainClass);
     }
 
+    /** The main package as a path: empty, or ending with a slash. */
+    public String mainFolder() {
+        return ClassFiles.qualified(mainPackage(), "").replace('.', '/');
+    }
+
     public List<String> types() {
         return Stream.concat(required.stream(), given.stream()).toList();
     }

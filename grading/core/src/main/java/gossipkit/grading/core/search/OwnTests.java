@@ -65,6 +65,20 @@ public final class OwnTests {
         }
     }
 
+    /**
+     * The tests that a batch would find in a clone of that handout.
+     *
+     * @throws Ungradable as {@link #find}, with the same reason in each clone
+     */
+    public static SubjectSources inHandout(KitFolder handout, Lab lab) throws Ungradable {
+        String name = "this repository";
+        try {
+            return new TestSearch(new SubmissionInventory(name, Map.of(name, handout.root()))).find(lab);
+        } catch (IOException e) {
+            throw SourceSearch.unreadable(name, e);
+        }
+    }
+
     private static Path path(String argument) {
         try {
             Path path = Path.of(argument);

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
@@ -15,7 +14,6 @@ import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TypeIndex;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -71,6 +70,11 @@ final class SourceSearch {
         remarks.addAll(addChangedCopies(wanted, used, files));
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
         return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));
+    }
+
+    /** The paths of the other copies of the files that {@link #find} has chosen. */
+    Set<String> copiesPassedOver() {
+        return passedOver.keySet();
     }
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */
@@ -182,7 +186,7 @@ final class SourceSearch {
         List<String> remarks = new ArrayList<>();
         for (SourceFile file : inventory.sources()) {
             if (kind.isGiven(file.outline()) && !files.containsKey(used.nameOf(file))) {
-                String text = TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES));
+                String text = file.text();
                 if (kind.changesGiven(text)) {
                     files.put(used.nameOf(file), text);
                     remarks.add(Harmless.line(file.path(), Harmless.CHARS_MAX)

@@ -82,7 +82,11 @@ public record StarterCode(List<String> hashes) {
         LabKind kind = LabKind.of(sources.lab());
         return sources.base().files().values().stream()
                 .filter(text -> !kind.isGiven(SourceOutline.of(text)))
-                .allMatch(text -> hashes.contains(hash(text)));
+                .allMatch(this::has);
+    }
+
+    boolean has(String source) {
+        return hashes.contains(hash(source));
     }
 
     /** The files of those sources for their report, which tells by them whether it is on the starter. */

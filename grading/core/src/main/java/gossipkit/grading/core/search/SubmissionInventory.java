@@ -56,6 +56,7 @@ final class SubmissionInventory {
     private final SortedMap<String, SourceTree> data = new TreeMap<>();
     private final SortedMap<String, SourceTree> unopened = new TreeMap<>();
     private final SortedMap<String, Ungradable> problems = new TreeMap<>();
+    private Optional<String> projectList = Optional.empty();
     private int typeCount;
     private int outlinedBytes;
 
@@ -131,6 +132,11 @@ final class SubmissionInventory {
         return data.keySet();
     }
 
+    /** The data file that is a handout's {@link ProjectPlace#FILE}. Of several, it is the outermost. */
+    Optional<String> projectList() {
+        return projectList;
+    }
+
     /** The content of a data file. Empty if it is too large, or a link, which might lead out of the submission. */
     Optional<byte[]> readData(String path, int bytesMax) throws IOException {
         try {
@@ -173,7 +179,11 @@ final class SubmissionInventory {
     }
 
     private void add(SourceTree tree, int depth) throws IOException, Ungradable {
-        for (String path : withoutKitFiles(tree.files())) {
+        List<String> paths = tree.files();
+        projectList = projectList.or(() ->
+                paths.stream().filter(SubmissionInventory::isProjectList).min(Comparator.comparingInt(String::length)));
+        projectList.ifPresent(path -> data.putIfAbsent(path, tree));
+        for (String path : withoutKitFiles(paths)) {
             if (FileKinds.mayBeData(path)) {
                 data.put(path, tree);
             }
@@ -233,9 +243,13 @@ final class SubmissionInventory {
                 .map(path -> path.substring(0, ("/" + path).indexOf("/" + KIT_SOURCES)))
                 .forEach(root -> KIT_FOLDERS.forEach(folder -> folders.add(root + folder)));
         paths.stream()
-                .filter(path -> ("/" + path).endsWith("/" + ProjectPlace.FILE))
+                .filter(SubmissionInventory::isProjectList)
                 .forEach(path -> folders.add(path.substring(0, path.lastIndexOf('/') + 1)));
         return paths.stream().filter(path -> !isInAny(path, folders)).toList();
+    }
+
+    private static boolean isProjectList(String path) {
+        return ("/" + path).endsWith("/" + ProjectPlace.FILE);
     }
 
     private static boolean isInAny(String path, Set<String> folders) {

@@ -3,6 +3,7 @@ package gossipkit.grading.core.search;
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.GraphSearch;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
@@ -10,10 +11,12 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TypeIndex;
+import gossipkit.grading.core.submission.TypeReferences;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -33,6 +36,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds a learner's own tests and their helpers in what was handed in. That may be a whole kit, with the learner's
@@ -74,9 +78,12 @@ final class TestSearch {
 
     /** The labs in whose packages there could be tests, or else the labs whose class a file names. */
     List<Lab> labs() throws IOException, Ungradable {
-        List<Lab> byPackage = Labs.all().stream()
-                .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
-                .toList();
+        List<Lab> byPackage = new ArrayList<>();
+        for (Lab lab : Labs.all()) {
+            if (candidates(lab).stream().anyMatch(file -> isIn(file, lab))) {
+                byPackage.add(lab);
+            }
+        }
         if (!byPackage.isEmpty()) {
             return byPackage;
         }
@@ -100,8 +107,9 @@ final class TestSearch {
 
     /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
     SubjectSources find(Lab lab) throws IOException, Ungradable {
-        List<SourceFile> candidates = usingLab(withoutJavaData(candidates(lab), lab), lab);
-        requireSome(candidates, lab);
+        LabFolders folders = new LabFolders(inventory, lab);
+        List<SourceFile> candidates = usingLab(withoutJavaData(candidates(lab), lab), lab, folders);
+        requireSome(candidates, lab, folders);
         SourceReader reader = new SourceReader(name);
         SortedMap<String, String> texts = new TreeMap<>();
         for (SourceFile file : withoutCopies(candidates, lab)) {
@@ -120,46 +128,92 @@ final class TestSearch {
                 .collect(Collectors.toSet());
         List<SourceFile> code = new ArrayList<>();
         for (SourceFile file : files) {
-            if (data.isEmpty()
-                    || !data.contains(SourceNormalizer.ofJava(
-                            TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES))))) {
+            if (data.isEmpty() || !data.contains(SourceNormalizer.ofJava(file.text()))) {
                 code.add(file);
             }
         }
         return code;
     }
 
-    /**
-     * The files that use the lab's classes, directly or not, and what these use. If there are none, it returns all
-     * files outside the packages of other labs, so that the report can say what is wrong with them.
-     */
-    private List<SourceFile> usingLab(List<SourceFile> files, Lab lab) throws IOException, Ungradable {
+    /** The files that use the lab's classes, directly or not, and what these use; or else those {@link #meantFor} it. */
+    private List<SourceFile> usingLab(List<SourceFile> files, Lab lab, LabFolders folders)
+            throws IOException, Ungradable {
         SortedMap<String, String> texts = new TreeMap<>();
         for (SourceFile file : files.size() > FILES_MAX ? List.<SourceFile>of() : files) {
-            texts.put(file.path(), TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES)));
+            texts.put(file.path(), file.text());
         }
         texts.values().removeIf(text -> text.contains(TASK_TEST_PACKAGE));
         SortedMap<String, String> all = new TreeMap<>(LabKind.of(lab).moved(texts));
         lab.project().tests(false).forEach((path, text) -> all.put(LAB_PATH + path, text));
+        Map<String, List<String>> declared = new TreeMap<>();
+        all.forEach((path, text) -> declared.put(path, SourceOutline.of(text).qualifiedTypes()));
+        declared.put(
+                LAB_PATH,
+                Stream.concat(SubjectPackage.usableByTests(lab).stream(), additionsTo(lab, folders).stream())
+                        .toList());
         TypeIndex<String> types = new TypeIndex<>(lab);
-        all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));
-        SubjectPackage.usableByTests(lab).forEach(type -> types.add(LAB_PATH, type));
-        additionsTo(lab).forEach(type -> types.add(LAB_PATH, type));
+        declared.forEach((path, names) -> Set.copyOf(names).forEach(type -> types.add(path, type)));
 
         Map<String, List<String>> uses = new HashMap<>(Map.of(LAB_PATH, List.of()));
-        all.forEach((path, text) ->
-                uses.put(path, types.filesUsedBy(CLASS_IN_STRING.matcher(text).replaceAll("$1.class + \""))));
+        for (String path : all.keySet()) {
+            List<String> used =
+                    types.filesUsedBy(CLASS_IN_STRING.matcher(all.get(path)).replaceAll("$1.class + \""));
+            uses.put(path, withoutNamesakes(used, path, all.get(path), declared, folders));
+        }
         Set<String> labUsers = GraphSearch.leadingTo(List.of(LAB_PATH), all.keySet(), uses::get);
         labUsers.retainAll(texts.keySet());
+        if (labUsers.isEmpty()) {
+            return meantFor(lab, files, texts, folders);
+        }
         Set<String> needed = GraphSearch.from(labUsers, uses::get);
         files.stream()
                 .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(LAB_PATH))
                 .forEach(file -> foldersOfLab.add(file.folder()));
-        return files.stream()
-                .filter(file -> labUsers.isEmpty()
-                        ? Labs.all().stream().noneMatch(other -> !other.equals(lab) && isIn(file, other))
-                        : needed.contains(file.path()))
+        return files.stream().filter(file -> needed.contains(file.path())).toList();
+    }
+
+    /** Two labs may have a class of the same name. A file in the folder of the other lab then means that lab's. */
+    private static List<String> withoutNamesakes(
+            List<String> used, String path, String text, Map<String, List<String>> declared, LabFolders folders)
+            throws IOException, Ungradable {
+        Optional<String> other = folders.otherLabOf(path);
+        if (other.isEmpty()) {
+            return used;
+        }
+        Set<String> outside = JavaLexer.words(List.of(text));
+        outside.removeAll(folders.namesIn(other.get()));
+        return used.stream()
+                .filter(file -> folders.otherLabOf(file).equals(other)
+                        || declared.get(file).stream()
+                                .map(ClassFiles::simpleName)
+                                .anyMatch(outside::contains))
                 .toList();
+    }
+
+    /** No file uses the lab's classes. Those that may be meant to stay, so that the report can say what is wrong. */
+    private List<SourceFile> meantFor(Lab lab, List<SourceFile> files, Map<String, String> texts, LabFolders folders)
+            throws IOException, Ungradable {
+        Set<String> otherCode = new HashSet<>();
+        Labs.all().forEach(any -> otherCode.addAll(SubjectPackage.classesOf(any)));
+        inventory.sources().stream()
+                .filter(file -> !typeOf(file).endsWith("Test"))
+                .filter(file -> !USES_TEST_LIBRARY
+                        .matcher(texts.getOrDefault(file.path(), ""))
+                        .find())
+                .forEach(file -> otherCode.addAll(file.outline().types()));
+        List<SourceFile> meant = new ArrayList<>();
+        for (SourceFile file : files) {
+            Set<String> words = JavaLexer.words(List.of(texts.getOrDefault(file.path(), "")));
+            Optional<String> other = folders.otherLabOf(file.path());
+            words.removeAll(other.isPresent() ? folders.namesIn(other.get()) : Set.of());
+            boolean isOwn = isIn(file, lab) || !Collections.disjoint(words, SubjectPackage.classesOf(lab));
+            boolean isElsewhere = other.isPresent()
+                    || SubjectPackage.isOfLearners(file.outline().packageName());
+            if (isOwn || !isElsewhere && (folders.isOwn(file.path()) || Collections.disjoint(words, otherCode))) {
+                meant.add(file);
+            }
+        }
+        return meant;
     }
 
     /** The files whose names are in a string of the tests, in each project that uses {@code @CsvFileSource}. */
@@ -196,17 +250,17 @@ final class TestSearch {
     }
 
     /** Classes that the learner added to src/main and that use the lab. Their tests are kept, to say why they fail. */
-    private List<String> additionsTo(Lab lab) throws IOException, Ungradable {
+    private List<String> additionsTo(Lab lab, LabFolders folders) throws IOException, Ungradable {
         List<String> ofLab = SubjectPackage.usableByTests(lab);
         Set<String> packages = ofLab.stream().map(ClassFiles::packageName).collect(Collectors.toSet());
         List<String> names = ofLab.stream().map(ClassFiles::simpleName).toList();
         List<String> additions = new ArrayList<>();
         for (SourceFile file : inventory.sources()) {
-            if (isMain(file) && packages.contains(file.outline().packageName())) {
-                String text = TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES));
-                if (!Collections.disjoint(JavaLexer.words(List.of(text)), names)) {
-                    additions.addAll(file.outline().qualifiedTypes());
-                }
+            if (isMain(file)
+                    && packages.contains(file.outline().packageName())
+                    && folders.otherLabOf(file.path()).isEmpty()
+                    && !Collections.disjoint(JavaLexer.words(List.of(file.text())), names)) {
+                additions.addAll(file.outline().qualifiedTypes());
             }
         }
         return additions;
@@ -216,7 +270,7 @@ final class TestSearch {
         return ("/" + file.path()).contains("/src/main/");
     }
 
-    private List<SourceFile> candidates(Lab lab) {
+    private List<SourceFile> candidates(Lab lab) throws IOException, Ungradable {
         LabKind kind = LabKind.of(lab);
         boolean isWholeKit = inventory.sources().stream()
                 .anyMatch(file -> file.outline().packageName().startsWith("gossipkit.grading"));
@@ -224,11 +278,21 @@ final class TestSearch {
         Predicate<SourceFile> isNamedAsTest = file -> !isWholeKit
                 && typeOf(file).endsWith("Test")
                 && !SubjectPackage.classesOf(lab).contains(typeOf(file));
-        return inventory.sources().stream()
-                .filter(file -> !isMain(file) && !file.path().contains("module-info"))
-                .filter(file -> !kind.isGiven(file.outline()))
-                .filter(isNamedAsTest.or(file -> !isProvidedBy(lab, file)))
-                .toList();
+        List<SourceFile> candidates = new ArrayList<>();
+        for (SourceFile file : inventory.sources()) {
+            if (!file.path().contains("module-info")
+                    && !kind.isGiven(file.outline())
+                    && (isNamedAsTest.test(file) || !isProvidedBy(lab, file))
+                    && (!isMain(file) || isTestBesideGivenCode(file, lab))) {
+                candidates.add(file);
+            }
+        }
+        return candidates;
+    }
+
+    /** If learners write only tests, src/main has no code of theirs that could be mistaken for a test. */
+    private static boolean isTestBesideGivenCode(SourceFile file, Lab lab) throws IOException, Ungradable {
+        return lab.isTestsOnly() && new TypeReferences(file.text()).mayDeclareTests();
     }
 
     private static boolean isProvidedBy(Lab lab, SourceFile file) {
@@ -241,7 +305,7 @@ final class TestSearch {
         return (file.outline().packageName() + ".").startsWith(SubjectPackage.ofLearners(lab) + ".");
     }
 
-    private void requireSome(List<SourceFile> files, Lab lab) throws Ungradable {
+    private void requireSome(List<SourceFile> files, Lab lab, LabFolders folders) throws Ungradable {
         // The tests may be in a file that cannot be opened.
         Optional<Ungradable> problem = inventory.problems().entrySet().stream()
                 .filter(one -> files.isEmpty() || FileKinds.isJava(one.getKey()))
@@ -251,11 +315,13 @@ final class TestSearch {
             throw problem.get();
         }
         if (files.isEmpty()) {
+            String place = folders.folderOfTests()
+                    .map(folder -> "folder " + Harmless.line(folder.isEmpty() ? "./" : folder, Harmless.CHARS_MAX))
+                    .orElse("package " + SubjectPackage.ofTests(lab));
             throw notFound(
                     inventory.sources().isEmpty()
                             ? "no Java file in " + name
-                            : "no tests of the lab " + lab + " in " + name + ": they belong to the package "
-                                    + SubjectPackage.ofTests(lab));
+                            : "no tests of the lab " + lab + " in " + name + ": they belong in the " + place);
         }
         if (files.size() > Limits.SOURCE_FILES) {
             throw notFound(files.size() + " Java files in " + name + ": at most " + Limits.SOURCE_FILES + " are read");
@@ -272,7 +338,10 @@ final class TestSearch {
                 .add(file));
         List<SourceFile> chosen = new ArrayList<>();
         for (List<SourceFile> copies : byClass.values()) {
+            Set<SourceFile> untouched = untouched(copies, lab);
             chosen.add(new CopyChooser(name, typeOf(copies.get(0)), copies)
+                    .prefer(file -> !untouched.contains(file), "it is the starter, as it was handed out")
+                    .prefer(file -> !isMain(file), "it is in src/main")
                     .preferNoBackup()
                     .preferLatest(inventory.order())
                     .preferCompilable()
@@ -281,6 +350,20 @@ final class TestSearch {
                     .choose());
         }
         return chosen;
+    }
+
+    /** A learner may have completed the starter's test class, and saved it in another folder. */
+    private static Set<SourceFile> untouched(List<SourceFile> copies, Lab lab) throws IOException, Ungradable {
+        Set<SourceFile> untouched = new HashSet<>();
+        if (lab.isTestsOnly() && copies.size() > 1) {
+            StarterCode starter = StarterCode.of(KitFolder.find(), lab);
+            for (SourceFile file : copies) {
+                if (starter.has(file.text())) {
+                    untouched.add(file);
+                }
+            }
+        }
+        return untouched;
     }
 
     private static String typeOf(SourceFile file) {

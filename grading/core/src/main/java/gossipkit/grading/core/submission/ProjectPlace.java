@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Where a handout has an imported lab's project. Paths start at the handout's root; a folder is empty or ends in /.
@@ -26,6 +27,16 @@ public record ProjectPlace(
     /** The file of a handout that has the places, by lab. */
     public static final String FILE = "grading/projects.json";
 
+    private static final String DAMAGED = FILE + " is damaged: restore it as it was handed out";
+
+    /** A submission has a copy of the {@link #FILE} too, in which anything may be missing. */
+    public ProjectPlace {
+        Objects.requireNonNull(folder);
+        Objects.requireNonNull(sources);
+        Objects.requireNonNull(tests);
+        given = List.copyOf(given);
+    }
+
     /** The places in that handout; none if it has no project, or is no handout. */
     public static Map<String, ProjectPlace> in(Path root) {
         return Files.exists(root.resolve(FILE)) ? parse(TextFile.read(root.resolve(FILE))) : Map.of();
@@ -34,9 +45,14 @@ public record ProjectPlace(
     /** @throws UsageError if the text is not that of a {@link #FILE} */
     public static Map<String, ProjectPlace> parse(String json) {
         try {
-            return Json.MAPPER.readValue(json, new TypeReference<LinkedHashMap<String, ProjectPlace>>() {});
+            Map<String, ProjectPlace> places =
+                    Json.MAPPER.readValue(json, new TypeReference<LinkedHashMap<String, ProjectPlace>>() {});
+            if (places == null || places.containsValue(null)) {
+                throw new UsageError(DAMAGED);
+            }
+            return places;
         } catch (JsonProcessingException e) {
-            throw new UsageError(FILE + " is damaged: restore it as it was handed out", e);
+            throw new UsageError(DAMAGED, e);
         }
     }
 }

@@ -24,6 +24,11 @@ public final class SubjectPackage {
         return OF_LEARNERS + LabName.inJava(lab.id());
     }
 
+    /** Whether that is the package of the learner's class in any lab, or below it. */
+    public static boolean isOfLearners(String packageName) {
+        return packageName.startsWith(OF_LEARNERS);
+    }
+
     /** The kit's package for the reference. */
     public static String ofReference(Lab lab) {
         return OF_REFERENCES + LabName.inJava(lab.id());

@@ -3,10 +3,13 @@ package gossipkit.grading.core.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
@@ -21,8 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnTestsTest {
+
+    private static final String JUNIT = "import org.junit.jupiter.api.Test; ";
 
     @TempDir
     private Path folder;
@@ -86,7 +93,7 @@ class OwnTestsTest {
                 .containsOnlyKeys(tests + "sets/MergeTest.java", tests + "sets/Two.java");
         assertThatThrownBy(() -> find(folder.toString())).hasMessageEndingWith("choose one with --lab");
         assertThatThrownBy(() -> OwnTests.find(folder.toString(), Optional.of(Labs.of("repair"))))
-                .hasMessageEndingWith("they belong to the package gossipkit.exercise.repair");
+                .hasMessageEndingWith("they belong in the package gossipkit.exercise.repair");
     }
 
     @Test
@@ -167,6 +174,86 @@ class OwnTestsTest {
 
         assertThat(OwnTests.local(new KitFolder(folder), Labs.of("sets")).data())
                 .containsOnlyKeys("src/test/resources/a.csv");
+    }
+
+    /** The list names a lab that this kit does not know, as in a platform's package. */
+    private void saveHandout(String folderOfOther) {
+        save(ProjectPlace.FILE, """
+                {"sets": {"folder": "labs/sets/", "sources": "labs/sets/code/", "tests": "labs/sets/mine/", "given": []},
+                 "tea": {"folder": "@", "sources": "@code/", "tests": "@test/", "given": ["@test/TeaTest.java"]}}""".replace("@", folderOfOther));
+        save("labs/sets/code/ReplicatedSet.java", "class ReplicatedSet {}");
+        save(folderOfOther + "code/Kettle.java", "class Kettle {}");
+        save(folderOfOther + "test/TeaTest.java", JUNIT + "class TeaTest { Kettle edited; }");
+        save(folderOfOther + "test/MoreTest.java", JUNIT + "class MoreTest { Cup cup; }");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "labs/tea/"})
+    void withoutTestsAnotherLabsAreLeftAloneAndTheFolderIsNamed(String folderOfOther) {
+        saveHandout(folderOfOther);
+
+        assertThatThrownBy(this::testsOfSets).hasMessageEndingWith("they belong in the folder labs/sets/mine/");
+    }
+
+    @Test
+    void aZipOfTheHandoutTellsTheFoldersToo(@TempDir Path uploads) throws IOException {
+        saveHandout("");
+        Path zip = uploads.resolve("ada.zip");
+        Files.write(zip, JarBytes.of(CodeSources.contents(folder, any -> true)));
+
+        assertThatThrownBy(() -> OwnTests.find(zip.toString(), Optional.of(Labs.of("sets"))))
+                .hasMessageEndingWith("they belong in the folder labs/sets/mine/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "labs/tea/"})
+    void testsOfAnotherLabsClassOfTheSameNameAreNotTaken(String folderOfOther) throws Ungradable {
+        saveHandout(folderOfOther);
+        save(folderOfOther + "code/ReplicatedSet.java", "class ReplicatedSet {}");
+        save(folderOfOther + "test/TeaTest.java", JUNIT + "class TeaTest { ReplicatedSet set; }");
+        save(folderOfOther + "test/MoreTest.java", JUNIT + "class MoreTest { ReplicatedSet set; }");
+        save("TeaTest.java", JUNIT + "class TeaTest { ReplicatedSet mine; }");
+
+        assertThat(testsOfSets().files()).containsOnlyKeys("TeaTest.java");
+    }
+
+    @Test
+    void testsOfThisLabCountInAnotherLabsFolderEvenBesideACopyOfTheClass() throws Ungradable {
+        saveHandout("labs/tea/");
+        save("labs/tea/code/ReplicatedSet.java", "class ReplicatedSet {}");
+        save("labs/tea/test/Base.java", JUNIT + "class Base { ReplicatedSet set; }");
+        save("labs/tea/test/SetTest.java", JUNIT + "class SetTest extends Base {}");
+
+        assertThat(testsOfSets().files()).containsOnlyKeys("labs/tea/test/Base.java", "labs/tea/test/SetTest.java");
+    }
+
+    @Test
+    void looseTestsOfAnotherClassAreNotBlamed() {
+        save("Kettle.java", "class Kettle {}");
+        save("KettleTest.java", JUNIT + "class KettleTest { Kettle kettle; }");
+
+        assertThatThrownBy(this::testsOfSets).hasMessageStartingWith("no tests of the lab sets");
+    }
+
+    @Test
+    void aTestThatMisspellsTheClassStaysForTheCompilerToExplain() throws Ungradable {
+        saveHandout("labs/tea/");
+        save("labs/sets/mine/MyTest.java", JUNIT + "class MyTest { ReplicatedSat set; }");
+
+        assertThat(testsOfSets().files()).containsOnlyKeys("labs/sets/mine/MyTest.java");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<<<<<<< HEAD", "null", "{\"tea\": null}", "{\"tea\": {}}"})
+    void aDamagedListOfProjectsCostsNoTest(String list) throws Ungradable {
+        save(ProjectPlace.FILE, list);
+        save("MyTest.java", JUNIT + "class MyTest { ReplicatedSet set; }");
+
+        assertThat(testsOfSets().files()).containsOnlyKeys("MyTest.java");
+    }
+
+    private SubjectSources testsOfSets() throws Ungradable {
+        return OwnTests.find(folder.toString(), Optional.of(Labs.of("sets")));
     }
 
     private void save(String path, String text) {

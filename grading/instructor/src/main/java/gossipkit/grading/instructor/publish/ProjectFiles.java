@@ -32,6 +32,11 @@ final class ProjectFiles {
         boolean fitsRoot = isOnlyLab && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
         String folder = oldPlace.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
         addPom(new ProjectPom(lab, layout, folder), project);
+        String ownTests = layout.tests() + lab.project().outline().mainFolder();
+        if (lab.isTestsOnly() && files.keySet().stream().noneMatch(path -> path.startsWith(ownTests))) {
+            // git keeps no empty folder.
+            files.put(ownTests + ".gitkeep", new byte[0]);
+        }
         PublicProject.hiddenTasks(lab).stream()
                 .filter(task -> !lab.isTestsOnly())
                 .forEach(task -> notes.add("only hidden tests earn the points of the task " + task
