@@ -14,7 +14,6 @@ import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
@@ -27,7 +26,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.report.platform.Annotations;
-import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
@@ -116,9 +114,7 @@ final class GradeCommand extends Subcommand {
         LabChoice labs = new LabChoice(equipment, terminal.err());
         Subject subject = subject(labs);
         Lab lab = subject.lab();
-        if (itemId == null
-                && PublicMutants.of(lab).isPresent()
-                && (subject instanceof Subject.Starter || !subject.isOfKit())) {
+        if (itemId == null && TestsOnlyGrader.grades(subject)) {
             return gradeTests(subject);
         }
         subject.requireGradableBy(itemId == null ? "grade" : "grade --task");
@@ -153,19 +149,15 @@ final class GradeCommand extends Subcommand {
         return ExitStatus.of(report);
     }
 
-    /** In a handout, tests count wherever they are, as in a batch of clones. */
     private ExitStatus gradeTests(Subject subject) {
-        Lab lab = subject.lab();
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
-        String path = subject.isOfKit() ? equipment.kit().root().toString() : subject.argument();
+        TestsOnlyGrader grader = new TestsOnlyGrader(equipment.kit(), subject);
         TestsOnlyGrade grade;
-        try (ProgressLine progress = terminal.progress("tests");
-                IsolatedTests sandbox = IsolatedTests.start()) {
+        try (IsolatedTests sandbox = IsolatedTests.start()) {
             isolation.unsafe().check(sandbox.box(), !subject.isOfKit());
-            grade = TestsOnlyGrade.of(
-                    equipment.kit(), lab, path, seedOption.seed().forOwnTests(), sandbox, progress);
+            grade = grader.grade(seedOption.seed().forOwnTests(), sandbox, terminal);
         }
-        Map<String, String> files = grade.files(new MarkCoverage(lab.terms(), true, false).omissions());
+        Map<String, String> files = grader.filesOf(grade);
         folder.ifPresent(target -> target.writeReports(files));
         terminal.print(files.get(json ? "tests.json" : "tests.txt"));
         return grade.status();

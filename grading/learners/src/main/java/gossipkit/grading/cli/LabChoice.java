@@ -133,11 +133,11 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     /** If the graded lab is untouched, a hint with the grade command for each lab that the learner has begun. */
     String hintOnBegunLabs(Lab graded) {
         StarterChanges starters = new StarterChanges(equipment.kit());
-        if (starters.isBegun(graded)) {
+        if (starters.hasWork(graded)) {
             return "";
         }
         String commands = Labs.all().stream()
-                .filter(starters::isBegun)
+                .filter(starters::hasWork)
                 .map(lab -> "    " + KitCommand.of("grade", lab) + "\n")
                 .collect(Collectors.joining());
         return commands.isEmpty()

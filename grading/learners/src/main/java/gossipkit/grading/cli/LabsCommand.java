@@ -25,9 +25,8 @@ final class LabsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         if (begun) {
-            StarterChanges starters = new StarterChanges(equipment.kit());
             Labs.all().stream()
-                    .filter(lab -> starters.isBegun(lab) || starters.hasBegunTests(lab))
+                    .filter(new StarterChanges(equipment.kit())::hasWork)
                     .forEach(terminal::println);
             return ExitStatus.OK;
         }

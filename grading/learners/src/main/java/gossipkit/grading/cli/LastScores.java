@@ -5,7 +5,11 @@ import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.marking.Score;
 import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,20 +38,25 @@ record LastScores(Path file) {
 
     /** Remembers a grade of the whole lab. */
     void add(GradeReport report) {
+        add(report.lab(), ReportMark.scoreOf(report), ReportMark.points(report).orElseThrow(), report.passed());
+    }
+
+    /** Remembers a grade of the tests in a tests-only lab. */
+    void add(Lab lab, Score score) {
+        Mark mark = MarkingScheme.markOf(lab, score);
+        add(lab, score, mark.points(), mark.passed());
+    }
+
+    private void add(Lab lab, Score score, Points mark, boolean passed) {
         Properties scores = all();
-        String mark = ReportMark.points(report)
-                .filter(points -> !points.equals(report.score()))
-                .map(points -> ", mark " + points)
-                .orElse("");
-        scores.setProperty(
-                report.lab().id(),
-                report.score() + " of " + report.maxScore() + mark + (report.passed() ? ", passed" : ""));
+        String ofMark = mark.equals(score.points()) ? "" : ", mark " + mark;
+        scores.setProperty(lab.id(), score.points() + " of " + score.maxPoints() + ofMark + (passed ? ", passed" : ""));
         try {
             OutputFolder.writeFile(
                     file,
                     new TreeMap<>(scores)
                             .entrySet().stream()
-                                    .map(score -> score.getKey() + "=" + score.getValue() + "\n")
+                                    .map(line -> line.getKey() + "=" + line.getValue() + "\n")
                                     .collect(Collectors.joining()));
         } catch (UsageError nobodyMayWriteHere) {
             // The grade is what was asked for. It counts without being remembered.

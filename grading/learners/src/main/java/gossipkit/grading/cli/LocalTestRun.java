@@ -41,19 +41,21 @@ record LocalTestRun(Lab lab, TestResults results) {
 
     /** @throws Ungradable if no test can run, or the learner's class cannot be used */
     static LocalTestRun run(Equipment equipment, Lab lab, long seed, Progress progress) throws Ungradable {
-        Path folder = equipment.kit().ownTests(lab);
-        if (!Files.isDirectory(folder)) {
-            throw new Ungradable(
-                    Verdict.NOT_FOUND,
-                    lab.id(),
-                    "no tests: put them into "
-                            + PathOrder.nameIn(equipment.kit().rootOf(lab), folder));
-        }
-        SubjectSources tests = OwnTests.local(equipment.kit(), lab);
+        SubjectSources tests =
+                lab.isTestsOnly() ? OwnTests.inHandout(equipment.kit(), lab) : inOwnFolder(equipment.kit(), lab);
         TestBench bench = lab.isTestsOnly() ? publicMutants(lab).bench(lab) : benchOfOwnCode(equipment.subjects(), lab);
         try (IsolatedTests isolated = IsolatedTests.start()) {
             return new LocalTestRun(lab, TestRunner.run(tests, () -> bench, seed, isolated, progress));
         }
+    }
+
+    private static SubjectSources inOwnFolder(KitFolder kit, Lab lab) throws Ungradable {
+        Path folder = kit.ownTests(lab);
+        if (!Files.isDirectory(folder)) {
+            String place = PathOrder.nameIn(kit.rootOf(lab), folder);
+            throw new Ungradable(Verdict.NOT_FOUND, lab.id(), "no tests: put them into " + place);
+        }
+        return OwnTests.local(kit, lab);
     }
 
     /** @throws UsageError outside a handout */

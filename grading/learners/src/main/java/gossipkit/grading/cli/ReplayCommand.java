@@ -105,7 +105,6 @@ final class ReplayCommand extends Subcommand {
                 argument.map(equipment.subjects()::parse),
                 seed.isGiven());
         subject = target.subject();
-        subject.requireGradableBy("replay");
         int hintSteps = hint.steps(subject.lab());
         Optional<DebugSession> debugger = debugPort.map(port -> debugSession(port, chosen));
         Seed used = target.seed().map(Seed::of).orElse(chosen);

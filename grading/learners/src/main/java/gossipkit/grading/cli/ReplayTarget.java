@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
@@ -24,6 +25,7 @@ record ReplayTarget(
         Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered, Optional<Long> seed) {
 
     private static final String LAST = "last";
+    private static final String COMMAND = "replay";
 
     private ReplayTarget(Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered) {
         this(subject, tokens, check, remembered, Optional.empty());
@@ -36,6 +38,10 @@ record ReplayTarget(
      */
     static ReplayTarget of(LabChoice labs, String run, Optional<Subject> named, boolean ownSeed) {
         Equipment equipment = labs.equipment();
+        named.ifPresent(subject -> subject.requireGradableBy(COMMAND));
+        if (Labs.has(run)) {
+            Labs.of(run).requireCodeFor(COMMAND);
+        }
         if (run.equals(LAST)) {
             return last(equipment, named.map(labs::asLastGraded));
         }
@@ -43,6 +49,7 @@ record ReplayTarget(
         String checkId = given.map(Token::checkId).orElse(run);
         Subject subject = named.map(one -> labs.forRun(one, checkId, given))
                 .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
+        subject.requireGradableBy(COMMAND);
         requireCheckInLab(subject.lab(), checkId, run);
         Optional<TokenMigration> migrated =
                 TokenMigration.of(run, equipment.checks().apply(subject.lab()));
@@ -68,6 +75,13 @@ record ReplayTarget(
                 .orElseGet(() -> new ReplayTarget(subject, List.of(), Optional.of(check), false));
     }
 
+    /** @throws UsageError if learners write only tests in all labs of this kit */
+    static void requireLabWithCode() {
+        if (Labs.all().stream().allMatch(Lab::isTestsOnly)) {
+            Labs.flagship().requireCodeFor(COMMAND);
+        }
+    }
+
     private static UsageError noSuchCheck(Lab lab, String run) {
         return new UsageError(
                 LearnersView.isNameOfHiddenCheck(run)
@@ -84,8 +98,9 @@ record ReplayTarget(
         }
         List<Lab> owners = LabChoice.withItem(LabChoice.itemOf(checkId));
         if (!owners.isEmpty() && !owners.contains(lab)) {
+            owners.get(0).requireCodeFor(COMMAND);
             throw new UsageError("the lab " + lab + " has no check " + checkId + "; for the lab " + owners.get(0)
-                    + ", run: " + KitCommand.of("replay", run, owners.get(0)));
+                    + ", run: " + KitCommand.of(COMMAND, run, owners.get(0)));
         }
     }
 
@@ -95,7 +110,15 @@ record ReplayTarget(
                 .filter(grade -> named.isEmpty() || named.get().lab().equals(grade.lab()))
                 .toList();
         if (grades.isEmpty()) {
-            String lab = named.map(subject -> subject.lab().id()).orElse("LAB");
+            requireLabWithCode();
+            List<Lab> withCode =
+                    Labs.all().stream().filter(one -> !one.isTestsOnly()).toList();
+            // A placeholder would invite the name of a tests-only lab.
+            String lab = named.map(subject -> subject.lab().id())
+                    .orElse(
+                            withCode.equals(Labs.all())
+                                    ? "LAB"
+                                    : withCode.get(0).id());
             throw new UsageError("nothing to replay: no grade is stored yet; first run " + KitCommand.of("grade", lab));
         }
         LastGrades.Grade grade = grades.stream()

@@ -9,9 +9,11 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.MisplacedCode;
+import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
-import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +52,7 @@ public record StarterChanges(KitFolder kit) {
     /** In a handout, compares checksums. Elsewhere, a lab is begun when nothing throws the TODO of task 1 any more. */
     public boolean isBegun(Lab lab) {
         if (lab.isTestsOnly()) {
-            // Callers look for code, and this lab has none: see hasBegunTests.
+            // Callers look for code, and this lab has none: see hasWork.
             return false;
         } else if (new MisplacedCode(kit, lab).exists()) {
             return true;
@@ -66,42 +68,29 @@ public record StarterChanges(KitFolder kit) {
         }
     }
 
-    /** Whether it is a tests-only lab of this handout, and its tests differ from those that were handed out. */
-    boolean hasBegunTests(Lab lab) {
-        if (!lab.isTestsOnly() || kit.project(lab).isEmpty()) {
-            return false;
+    /** Whether the learner has begun the lab's code or, in a tests-only lab of a handout, its tests. */
+    boolean hasWork(Lab lab) {
+        if (!lab.isTestsOnly()) {
+            return isBegun(lab);
         }
         try {
-            return !handedOut(lab).equals(Optional.of(checksumOfTests(lab)));
+            return kit.isLearners() && !handedOut(lab).equals(Optional.of(checksumOfTests(lab)));
         } catch (IOException unreadable) {
             // Grading that lab names the cause.
             return true;
         }
     }
 
-    /** Whether that file of a tests-only lab may be a test, a helper or their data. The code under test is none. */
-    private static boolean mayBeOfTests(Lab lab, String path) {
-        String name = path.substring(path.lastIndexOf('/') + 1);
-        return path.matches("(?!(.*/)?\\.).*\\.(java|csv)")
-                && !SubjectPackage.classesOf(lab).contains(name.replace(".java", ""));
-    }
-
-    /** Covers the whole project, since a batch also finds tests outside their folder, as after an upload in a browser. */
-    private String checksumOfTests(Lab lab) throws IOException {
-        String folder = kit.project(lab).orElseThrow().folder();
-        List<String> foreign = new ArrayList<>(List.of("grading/", "exercise/src/", folder + "target/"));
-        ProjectPlace.in(kit.root()).values().stream()
-                .map(ProjectPlace::folder)
-                .filter(other -> !folder.startsWith(other))
-                .forEach(foreign::add);
-        List<String> texts = new ArrayList<>();
-        for (Path file : CourseFolder.files(kit.root().resolve(folder))) {
-            String path = PathOrder.nameIn(kit.root(), file);
-            if (mayBeOfTests(lab, path) && foreign.stream().noneMatch(path::startsWith)) {
-                texts.add(TextFile.contentOf(file));
-            }
+    /** Covers what a batch would grade, or why it would grade nothing. */
+    private String checksumOfTests(Lab lab) {
+        try {
+            SubjectSources tests = OwnTests.inHandout(kit, lab);
+            List<String> texts = new ArrayList<>(tests.withoutData().files().values());
+            tests.data().values().forEach(rows -> texts.add(TextFile.decode(rows)));
+            return checksum(texts);
+        } catch (Ungradable why) {
+            return new Sha256().add(why.reason()).hex();
         }
-        return checksum(texts);
     }
 
     /** The line that leads from the report of an untouched starter to the lab's guide, or else to its instructions. */

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.result.Points;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The grade that a handout or package gives in a lab where learners write only tests. It uses {@link PublicMutants}. */
 public record TestsOnlyGrade(OwnTestsReport report, boolean isStarter) {
@@ -34,13 +36,30 @@ public record TestsOnlyGrade(OwnTestsReport report, boolean isStarter) {
     /** Grades the tests in a folder, archive or file. It searches for them as a batch does. */
     public static TestsOnlyGrade of(
             KitFolder kit, Lab lab, String path, long seed, IsolatedTests sandbox, Progress progress) {
-        PublicMutants given = LocalTestRun.publicMutants(lab);
-        List<KnownMutant> mutants = given.mutants().stream()
+        return of(
+                kit,
+                lab,
+                path,
+                seed,
+                sandbox,
+                progress,
+                () -> LocalTestRun.publicMutants(lab).bench(lab));
+    }
+
+    static TestsOnlyGrade of(
+            KitFolder kit,
+            Lab lab,
+            String path,
+            long seed,
+            IsolatedTests sandbox,
+            Progress progress,
+            Supplier<TestBench> bench) {
+        List<KnownMutant> mutants = LocalTestRun.publicMutants(lab).mutants().stream()
                 .map(mutant -> new KnownMutant(lab, mutant.change(), mutant.change(), "", "", "", "", ""))
                 .toList();
         try {
             SubjectSources tests = OwnTests.find(path, Optional.of(lab));
-            TestResults results = TestRunner.run(tests, () -> given.bench(lab), seed, sandbox, progress);
+            TestResults results = TestRunner.run(tests, bench, seed, sandbox, progress);
             OwnTestsReport report = new OwnTestsReport(
                     KitVersion.text(),
                     lab,

@@ -1,11 +1,14 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.EditedTests;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
@@ -29,7 +32,8 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         description = {
             "Grade your code again after each save. The task whose failure is shown is graded first.",
-            "The screen lists its keys. Without a terminal, it prints plain lines, reads no keys, and runs until you stop it."
+            "The screen lists its keys. Without a terminal, it prints plain lines, reads no keys, and runs until you stop it.",
+            "If you write only tests, it always does so, and prints the report of kit grade after each save."
         },
         exitCodeList = {
             "0:ended with the key q, or with Ctrl-C on a terminal",
@@ -53,15 +57,47 @@ final class WatchCommand extends Subcommand {
     private IsolationOption isolation;
 
     @Override
-    protected ExitStatus execute() throws Ungradable {
+    protected ExitStatus execute() throws Ungradable, InterruptedException {
         Subject subject = equipment.subjects().parse(argument);
         if (subject instanceof Subject.Mutant
                 || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
             throw new UsageError("cannot watch " + argument + ": give a lab, or the path of a folder or .java file");
         }
+        if (TestsOnlyGrader.grades(subject)) {
+            return watchTests(subject);
+        }
         subject.requireGradableBy("watch");
         requireFolder(subject);
         return isolation.with(equipment, subject, (loader, where) -> watch(subject, loader, where));
+    }
+
+    /** Ends only if the grader itself fails, or if the user stops it. */
+    @SuppressWarnings("try")
+    private ExitStatus watchTests(Subject subject) throws InterruptedException {
+        TestsOnlyGrader grader = new TestsOnlyGrader(equipment.kit(), subject);
+        SourceWatch saves = new SourceWatch(new EditedTests(grader.searchedPath(), subject.lab())::look);
+        try (IsolatedTests sandbox = IsolatedTests.start();
+                ShutdownHook end = new ShutdownHook(sandbox::close)) {
+            isolation.unsafe().check(sandbox.box(), !subject.isOfKit());
+            while (showGrade(grader, sandbox)) {
+                terminal.print("\n  waiting for the next save; Ctrl-C quits\n");
+                saves.awaitChange();
+                terminal.print("\n  saved\n\n");
+            }
+        }
+        return ExitStatus.FAULT;
+    }
+
+    /** False if the grader itself has failed. */
+    private boolean showGrade(TestsOnlyGrader grader, IsolatedTests sandbox) {
+        try {
+            TestsOnlyGrade grade = grader.grade(Seed.of(seed.value()).forOwnTests(), sandbox, terminal);
+            terminal.print(grader.filesOf(grade).get("tests.txt"));
+            return grade.status() != ExitStatus.FAULT;
+        } catch (UsageError pathIsGone) {
+            terminal.notice(pathIsGone.getMessage());
+            return true;
+        }
     }
 
     /** A kit without the subject's folder is wrong usage. What is wrong inside it shows on the screen. */

@@ -116,6 +116,25 @@ class LabChoiceTest {
     }
 
     @Test
+    void aClassInTheFolderOfAnotherLabBeginsItsOwnLab() throws IOException {
+        Path upload = folder.kit().exercise(Labs.of("sets")).resolve("RumourProtocol.java");
+        Files.writeString(upload, "package gossipkit.exercise.rumour; public class RumourProtocol {");
+
+        assertThat(folder.run("labs --begun").ending(0).lines()).contains("rumour");
+        assertThat(folder.run("grade rumour").ending(3)).contains("sets/RumourProtocol.java");
+    }
+
+    @Test
+    void aHelperInAnotherFolderIsCompiledAsInABatch() throws IOException {
+        folder.answerNothing();
+        folder.edit(RUMOUR, "// TODO 1: deliver", "new Diary(); // TODO 1: deliver");
+        Files.writeString(
+                folder.kit().root().resolve("Diary.java"), "package gossipkit.exercise.rumour; class Diary {}");
+
+        assertThat(folder.run("grade rumour --task 1").ending(1)).contains("Diary.java");
+    }
+
+    @Test
     void otherLineEndsDoNotBeginALab() throws IOException {
         folder.edit(RUMOUR, "\n", "\r\n");
 

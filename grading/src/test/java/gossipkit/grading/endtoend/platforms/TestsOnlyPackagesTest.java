@@ -71,6 +71,18 @@ class TestsOnlyPackagesTest {
 
     @Test
     @Tag("weekly")
+    void aCompletedCopyOfTheStartersTestCountsInAnotherFolder() throws Exception {
+        writeTest("begun/" + STARTERS_TEST, "Postage.class.getName();");
+        kit("lab import postage in --update --starter begun");
+        kit("handout handout --lab postage");
+        kit("package github --out handout");
+        writeTest("handout/FirstTest.java", COMPLETE);
+
+        assertThat(summaryOfPush(0)).contains("score 100.0");
+    }
+
+    @Test
+    @Tag("weekly")
     void anUpdateOfTheHandoutBeginsNoTests() throws Exception {
         kit("handout handout --lab postage");
         writeTest("begun/" + STARTERS_TEST, "Postage.class.getName();");
@@ -88,7 +100,9 @@ class TestsOnlyPackagesTest {
         write(
                 "course/labs/postage/mutants/variants/postage/strict/Postage.java",
                 POSTAGE.replace("return", "assert grams > 0; return"));
-        kit("package gradescope --lab postage --out .");
+        assertThat(kit("package gradescope --lab postage --out ."))
+                .contains("a timeout of 40 minutes", "grade it with kit batch")
+                .doesNotContain("timeout of at least");
         new WorkingFolder(folder).run(0, List.of("unzip", "-q", "autograder.zip", "-d", "source"));
 
         assertThat(scoreOfUpload(COMPLETE, 2)).isEqualTo(90);
@@ -144,8 +158,8 @@ class TestsOnlyPackagesTest {
                 .asDouble();
     }
 
-    private void kit(String line) throws Exception {
-        new WorkingFolder(folder).kit(0, line + " --course course");
+    private String kit(String line) throws Exception {
+        return new WorkingFolder(folder).kit(0, line + " --course course");
     }
 
     private void writeTest(String path, String body) {
