@@ -17,6 +17,7 @@ import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleAssertionError;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
+import java.util.Objects;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.MultipleFailuresError;
@@ -79,7 +80,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
             return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
         }
         return thrown instanceof TestAbortedException
-                ? of(Outcome.NOT_RUN, Failure.of("not run: the check gave up"), "aborted")
+                ? TestFailure.skipped(Objects.toString(thrown.getMessage(), ""), "")
                 : byOrigin(thrown);
     }
 

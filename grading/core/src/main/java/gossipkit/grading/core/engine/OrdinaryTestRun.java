@@ -8,6 +8,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.ClassTemplates;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.SeedHook;
@@ -28,6 +29,7 @@ import net.jqwik.engine.SourceOfRandomness;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Runs one ordinary test through its own engine, JUnit Jupiter or jqwik, with its fixtures and all its arguments, and
@@ -62,7 +64,8 @@ public final class OrdinaryTestRun implements TestExecutionListener {
 
     private boolean hasCostlyFailure;
     private boolean passed;
-    private boolean gaveUp;
+    private Optional<String> whySkipped = Optional.empty();
+    private TestPlan plan;
     private Diagnosis failure;
     private Optional<Replay.Ran> shown = Optional.empty();
 
@@ -120,7 +123,9 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         }
         binding.requireNoFault();
         return Optional.ofNullable(failure)
-                .or(() -> passed && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
+                .or(() -> passed && whySkipped.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(TestFailure.skipped(whySkipped.orElse(""), "")));
     }
 
     private static Map<String, byte[]> untimedPackageOf(Class<?> test) {
@@ -158,8 +163,13 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     }
 
     @Override
+    public void testPlanExecutionStarted(TestPlan started) {
+        plan = started;
+    }
+
+    @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        gaveUp = true;
+        whySkipped = whySkipped.or(() -> Optional.of(reason));
     }
 
     @Override
@@ -169,7 +179,10 @@ public final class OrdinaryTestRun implements TestExecutionListener {
             return;
         }
         boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
-        gaveUp |= aborted;
+        if (aborted && whySkipped.isEmpty()) {
+            whySkipped =
+                    Optional.of(result.getThrowable().map(Throwable::getMessage).orElse(""));
+        }
         passed |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
         if (test.isTest() && passed && check.isOfJqwik() && !stopped) {
             // A hook has turned the failure of a try into success.
@@ -181,9 +194,9 @@ public final class OrdinaryTestRun implements TestExecutionListener {
     }
 
     private String occasionOf(TestIdentifier test) {
-        if (test.isTest()
-                && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#")) {
-            return "in the case " + test.getDisplayName().replaceAll("=(?=, |$)", "=\"\"");
+        String testCase = ClassTemplates.caseOf(test, plan);
+        if (test.isTest() && !testCase.isEmpty()) {
+            return "in the case " + testCase.replaceAll("=(?=, |$)", "=\"\"");
         }
         return check.isOfJqwik() && shown.isPresent() && GuardedObject.calls() == callsBeforeTry ? OUTSIDE_TRIES : "";
     }

@@ -19,9 +19,8 @@ import org.opentest4j.AssertionFailedError;
 /** Turns what a test has thrown into a {@link Diagnosis}, with a message that is the same in every process. */
 public final class TestFailure {
 
-    /** Skipped or aborted is not passed. */
-    public static final Diagnosis SKIPPED =
-            new Diagnosis(Outcome.NOT_RUN, Failure.of("the check was skipped or gave up"), "aborted", Optional.empty());
+    /** Begins the message of a check that was skipped or aborted. */
+    public static final String SKIPPED = "the check was skipped";
 
     /** Begins the kind of a failure in which the test itself has thrown an exception. */
     static final String TEST_THREW = "the test threw ";
@@ -51,6 +50,12 @@ public final class TestFailure {
     private static final Pattern JQWIK_ACTIONS_PREFIX = Pattern.compile("^.* failed after (the )?following actions:");
 
     private TestFailure() {}
+
+    /** Skipped or aborted is not passed. The reason, such as the message of an assumption, may be empty. */
+    public static Diagnosis skipped(String reason, String place) {
+        String found = text(reason.isBlank() ? SKIPPED : SKIPPED + ": " + reason, place);
+        return new Diagnosis(Outcome.NOT_RUN, Failure.of(found), "aborted", Optional.empty());
+    }
 
     /** A message and its location, the same in every process. Lines are joined, as AssertJ's first says little. */
     public static String text(String message, String place) {

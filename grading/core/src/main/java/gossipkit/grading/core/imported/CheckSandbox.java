@@ -86,7 +86,7 @@ public final class CheckSandbox implements SubmissionHosting {
     }
 
     /** A process for one submission, or for any number of trusted classes. */
-    public LinkedSubject.Sandbox open(Budget budget) {
+    public CheckSession open(Budget budget) {
         return open(hosts, budget);
     }
 

@@ -6,6 +6,9 @@ import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.grading.remote.testrunner.TestProtocol;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.stream.Stream;
  * Runs the checks of an imported lab in the sandbox processes of one submission. A process that has run hidden tests
  * never runs a visible check again: the JDK's caches could carry hidden data into the report.
  */
-final class CheckSession implements LinkedSubject.Sandbox {
+public final class CheckSession implements LinkedSubject.Sandbox {
     private final Supplier<TestProcess> newProcess;
     private final Path jars;
     private final Budget budget;
@@ -82,6 +85,20 @@ final class CheckSession implements LinkedSubject.Sandbox {
         } finally {
             charge(time, process);
         }
+    }
+
+    /**
+     * The test methods that JUnit and jqwik find in those classes, each as {@code package.Class#method}. Only for the
+     * reference, since the process for visible checks gets the hidden tests.
+     */
+    public List<String> testsIn(List<Class<?>> classes, LinkedSubject subject) {
+        TestProcess process = process(false);
+        process.loadChecks(subject.tests(true));
+        process.use(subject.classes());
+        return process.ask(
+                TestProtocol.LIST,
+                request -> Lists.write(request, classes, (frame, type) -> frame.text(type.getName())),
+                answer -> Lists.read(answer, Decoder::text));
     }
 
     private void charge(TaskCpuTime time, TestProcess process) {

@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -145,7 +146,7 @@ public final class ImportedRun implements RunKind {
         String text = TestFailure.text(ending.message(), placeOf(ending));
         return switch (ending.kind()) {
             case PASSED -> Optional.empty();
-            case SKIPPED -> Optional.of(TestFailure.SKIPPED);
+            case SKIPPED -> Optional.of(TestFailure.skipped(ending.message(), placeOf(ending)));
             case NOT_RUN -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.GIVEN_UP, text)));
             case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
             case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
@@ -218,6 +219,8 @@ public final class ImportedRun implements RunKind {
 
     private static boolean hasRows(CheckInfo check) {
         return Stream.of(TestTemplate.class, TestFactory.class)
-                .anyMatch(kind -> AnnotationSupport.isAnnotated(check.method(), kind));
+                        .anyMatch(kind -> AnnotationSupport.isAnnotated(check.method(), kind))
+                || Stream.concat(Stream.of(check.type()), check.nested().stream())
+                        .anyMatch(type -> AnnotationSupport.isAnnotated(type, ClassTemplate.class));
     }
 }

@@ -258,7 +258,7 @@ public final class TestProcess implements AutoCloseable {
         check(checks, listener);
     }
 
-    /** One request that runs no test library, and its answer. */
+    /** One request that runs no test, and its answer. */
     public <T> T ask(int kind, Consumer<Encoder> content, Decoder.Reader<T> answer) {
         prepare(kind);
         runs--;

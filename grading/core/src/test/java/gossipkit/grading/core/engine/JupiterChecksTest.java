@@ -39,6 +39,15 @@ class JupiterChecksTest {
     }
 
     @Test
+    void aSkippedCheckSaysWhy() {
+        assertThat(result(Specimen.idle(), "refutation.aborts-once")
+                        .failure()
+                        .orElseThrow()
+                        .found())
+                .startsWith("the check was skipped: Assumption failed");
+    }
+
+    @Test
     void aFailureHasItsRuleItsPlaceADiagramAHintAndAReplay() {
         CheckResult result = result(Specimen.idle(), "refutation.counts-actions");
         CheckReport report = CheckReport.of(result);

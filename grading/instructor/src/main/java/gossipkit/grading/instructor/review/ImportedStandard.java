@@ -118,8 +118,7 @@ record ImportedStandard(Lab lab) implements LabStandard {
     }
 
     private static String cause(Failure failure) {
-        return failure.equals(TestFailure.SKIPPED.failure())
-                ? "this test is skipped: list it under leftOut in lab.yaml"
-                : Harmless.line(failure.found(), Harmless.CHARS_MAX);
+        return Harmless.line(failure.found(), Harmless.CHARS_MAX)
+                + (failure.found().startsWith(TestFailure.SKIPPED) ? ". List it under leftOut in lab.yaml" : "");
     }
 }

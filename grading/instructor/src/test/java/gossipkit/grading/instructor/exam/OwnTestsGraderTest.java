@@ -58,6 +58,12 @@ class OwnTestsGraderTest {
                 member.tick();
                 assertThat(member.tick().toString()).contains("to=10.0.0.2:1,");
             }
+            @org.junit.jupiter.api.Nested @org.junit.jupiter.params.ParameterizedClass(name = "expects {0}")
+            @org.junit.jupiter.params.provider.ValueSource(longs = {4, 5})
+            class Twice {
+                @org.junit.jupiter.params.Parameter long expected;
+                @Test void refutes() { assertThat(refuted()).isEqualTo(expected); }
+            }
             """;
 
     private static String guide;
@@ -124,9 +130,20 @@ class OwnTestsGraderTest {
         assertThat(fault("ATest.skipped"))
                 .isEqualTo(new OwnTestFailure("the reference", Outcome.NOT_RUN, "later", "ATest.java:40"));
         assertThat(fault("ATest.aborted").outcome()).isEqualTo(Outcome.NOT_RUN);
+        assertThat(fault("ATest.aborted").message()).isEqualTo("so what");
         assertThat(report.mutants())
                 .allSatisfy(mutant -> assertThat(mutant.killedBy())
                         .doesNotContain("ATest.wrong", "ATest.throwing", "ATest.skipped", "ATest.aborted"));
+    }
+
+    @Test
+    void eachInvocationOfAParameterisedClassIsARow() {
+        OwnTestResult twice = test("ATest.Twice.refutes");
+
+        assertThat(twice.kills()).isEqualTo(test("ATest.refutes").kills());
+        assertThat(twice.wrongRows())
+                .singleElement()
+                .satisfies(row -> assertThat(row.message()).startsWith("row \"expects 4\": "));
     }
 
     @Test

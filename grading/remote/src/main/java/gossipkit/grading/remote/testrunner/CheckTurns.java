@@ -27,12 +27,16 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final Printed printed;
     private final SlowCallWatch watch;
 
-    /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
+    /**
+     * The test methods that have not finished, in JUnit's order. Empty if a check runs alone. A method of a class
+     * template is pending until the template ends, and once more in each invocation.
+     */
     private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
 
     private final Set<RunningCheck> discovered = new HashSet<>();
     private final Set<UniqueId> unfinishedIds = new HashSet<>();
     private volatile RunningCheck current;
+    private TestPlan plan;
     private boolean cancelled;
 
     CheckTurns(List<RunningCheck> checks, Printed printed, SlowCallWatch watch) {
@@ -60,7 +64,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
             current.fail(uncaughtByJunit, "");
         }
         if (!unfinishedIds.isEmpty() || pending.containsValue(current)) {
-            current.skip();
+            current.skip("");
         }
         endTurn();
         sendAnswer();
@@ -76,7 +80,8 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     @Override
-    public void testPlanExecutionStarted(TestPlan plan) {
+    public void testPlanExecutionStarted(TestPlan started) {
+        plan = started;
         pending.values().stream().findFirst().ifPresent(this::switchTurnTo);
     }
 
@@ -84,6 +89,12 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     public void dynamicTestRegistered(TestIdentifier row) {
         // The calls so far only made the arguments of the rows, so they belong to no row's trace.
         current.meter().trace().endCase(false);
+        UniqueId id = row.getUniqueIdObject();
+        if (ClassTemplates.isInvocation(id)) {
+            for (UniqueId method : pendingIn(id.removeLastSegment())) {
+                pending.put(ClassTemplates.inInvocation(method, id), pending.get(method));
+            }
+        }
     }
 
     @Override
@@ -102,21 +113,23 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         leaveIfCancelled();
-        deliverResult(test, RunningCheck::skip);
+        deliverResult(test, check -> check.skip(reason.isBlank() ? "it is disabled" : reason));
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         UniqueId id = test.getUniqueIdObject();
-        if (!cancelled && result.getStatus() == TestExecutionResult.Status.FAILED && mayCancelAfter(test)) {
-            current.finished(test, result);
+        String testCase = ClassTemplates.caseOf(test, plan);
+        boolean failed = result.getStatus() == TestExecutionResult.Status.FAILED;
+        if (!cancelled && (failed && mayCancelAfter(test) || isCutOffInTemplate(id))) {
+            current.finished(test, testCase, result);
             cancelled = true;
         }
         leaveIfCancelled();
         if (unfinishedIds.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
-            current.skip();
+            current.skip("");
         }
-        deliverResult(test, check -> check.finished(test, result));
+        deliverResult(test, check -> check.finished(test, testCase, result));
         unfinishedIds.remove(id);
         if (test.isTest() && current.needsNewTurn()) {
             endTurn();
@@ -131,6 +144,13 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
                 && (checks.size() == 1 || pending.keySet().stream().anyMatch(test.getUniqueIdObject()::hasPrefix))
                 && current.meter().stopped().isEmpty()
                 && TestThreads.others().isEmpty();
+    }
+
+    /** Such a test would also stop the set-up of the next invocation, so the class must run again without it. */
+    private boolean isCutOffInTemplate(UniqueId id) {
+        return current.isStoppedForGood()
+                && !ClassTemplates.asDiscovered(id).equals(id)
+                && pending.keySet().stream().anyMatch(id::hasPrefix);
     }
 
     /** JUnit 5 cannot cancel a run, and it swallows all that a listener throws, except for this error. */

@@ -50,6 +50,17 @@ record EndingDescriber(TestLoader loader) {
         }
     }
 
+    /** Describes a false assumption. Like {@link #of}, this may run submitted code. */
+    Ending ofAbort(Throwable thrown, String lastLine, String testCase) {
+        return ofSkip(
+                TestOutcome.whyAborted(thrown),
+                of(thrown, lastLine, testCase, List.of()).testPlace());
+    }
+
+    Ending ofSkip(String reason, TestPlace place) {
+        return Ending.of(Kind.SKIPPED, cut(reason), place);
+    }
+
     /** Names the first exception in the chain of causes that came through the learner's code, if there is one. */
     private Ending describe(Throwable thrown, TestPlace testPlace) throws Throwable {
         if (thrown instanceof ForbiddenCall) {

@@ -18,10 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
 
 /** The test methods of one class. */
 final class FoundTests implements LauncherDiscoveryListener {
@@ -38,8 +36,10 @@ final class FoundTests implements LauncherDiscoveryListener {
     static List<TestMethod> in(Class<?> type) {
         FoundTests tests = new FoundTests();
         if (!isInner(type)) {
-            TestPlan plan = TestEngines.SHARED.discover(type, tests);
-            plan.getRoots().forEach(root -> tests.add(root, plan));
+            TestEngines.SHARED
+                    .discover(type, tests, EngineFilter.excludeEngines(Junit4Tests.ENGINE))
+                    .forEach((id, source) ->
+                            tests.found.add(test(id.toString(), source.getJavaClass(), source.getJavaMethod())));
             tests.errors.stream()
                     .findFirst()
                     .ifPresent(error -> tests.found.replaceAll(test -> test.withProblem(error)));
@@ -56,18 +56,20 @@ final class FoundTests implements LauncherDiscoveryListener {
         return tests.found;
     }
 
+    /** The methods that any engine would run for that class, as {@code Class#method}. JUnit 4 runs code to tell. */
+    static Stream<String> namesIn(Class<?> type) {
+        return isInner(type)
+                ? Stream.empty()
+                : TestEngines.SHARED.discover(type, LauncherDiscoveryListener.NOOP).values().stream()
+                        .map(source -> source.getClassName() + "#" + source.getMethodName())
+                        .distinct();
+    }
+
     @Override
     public void issueEncountered(UniqueId engine, DiscoveryIssue issue) {
         if (issue.severity() == DiscoveryIssue.Severity.ERROR) {
             errors.add("JUnit refuses its class: " + issue.message().replaceAll("\\b([a-z]\\w*\\.)+(?=[A-Z])", ""));
         }
-    }
-
-    private void add(TestIdentifier one, TestPlan plan) {
-        if (one.getSource().orElse(null) instanceof MethodSource source) {
-            found.add(test(one.getUniqueId(), source.getJavaClass(), source.getJavaMethod()));
-        }
-        plan.getChildren(one).forEach(child -> add(child, plan));
     }
 
     private static TestMethod test(String id, Class<?> type, Method method) {

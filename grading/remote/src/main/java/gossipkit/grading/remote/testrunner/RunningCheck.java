@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
+import org.opentest4j.TestAbortedException;
 
 /** Collects the rows, output, usage and failure of one check while JUnit runs its class. */
 final class RunningCheck {
@@ -24,7 +25,8 @@ final class RunningCheck {
     private int turns;
     private int endedRows;
     private int passedRows;
-    private boolean skipped;
+    private Optional<Ending> skipped = Optional.empty();
+    private boolean isTemplate;
     private Throwable failure;
     private String firstFailureKind;
     private String testCase = "";
@@ -54,33 +56,41 @@ final class RunningCheck {
 
     /** Whether a limit has stopped a row, and the next row needs a turn of its own. */
     boolean needsNewTurn() {
-        return request.limits().isByRow()
-                && !request.traced()
-                && meter.stopped().filter(EndlessCall.class::isInstance).isPresent();
+        return request.limits().isByRow() && !request.traced() && hasMetLimit();
+    }
+
+    /** Whether a limit has stopped the test, and its later rows with it. */
+    boolean isStoppedForGood() {
+        return !request.limits().isByRow() && hasMetLimit();
+    }
+
+    private boolean hasMetLimit() {
+        return meter.stopped().filter(EndlessCall.class::isInstance).isPresent();
     }
 
     boolean hasEndedTimedRow() {
         return endedRows > 0 && request.limits().isTimed();
     }
 
-    void skip() {
-        skipped = true;
+    /** Takes JUnit's reason, which is empty if it has reported no end of the test. The first reason is kept. */
+    void skip(String reason) {
+        skipped = skipped.or(() -> Optional.of(endings.ofSkip(reason, TestPlace.NONE)));
     }
 
     /** Called when the check's test, one of its rows or the class around it has ended. */
-    void finished(TestIdentifier test, TestExecutionResult result) {
+    void finished(TestIdentifier test, String inCase, TestExecutionResult result) {
         CallMeter.endMethod();
-        // Row ids end in "#1" under Jupiter, and in "method[0]" under JUnit 4.
-        boolean isRow = test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
+        isTemplate |= test.getUniqueIdObject().getLastSegment().getType().matches(".*-(template|factory)");
         meter.trace()
                 .endCase(result.getStatus() == TestExecutionResult.Status.FAILED
                         || meter.stopped().isPresent());
         endedRows += test.isTest() ? 1 : 0;
         switch (result.getStatus()) {
             case SUCCESSFUL -> passedRows += test.isTest() && meter.stopped().isEmpty() ? 1 : 0;
-            case ABORTED -> skipped = true;
-            case FAILED ->
-                fail(result.getThrowable().orElseGet(AssertionError::new), isRow ? test.getDisplayName() : "");
+            case ABORTED ->
+                skipped = skipped.or(() -> Optional.of(endings.ofAbort(
+                        result.getThrowable().orElseGet(TestAbortedException::new), meter.testLine(), inCase)));
+            case FAILED -> fail(result.getThrowable().orElseGet(AssertionError::new), inCase);
         }
     }
 
@@ -134,8 +144,10 @@ final class RunningCheck {
     }
 
     CheckAnswer answer() {
-        Ending ending = failedEnding.orElse(
-                Ending.of(passedRows > 0 && !skipped ? Kind.PASSED : Kind.SKIPPED, "", TestPlace.NONE));
+        if (passedRows == 0) {
+            skip(isTemplate ? "it has no case to run" : "");
+        }
+        Ending ending = failedEnding.or(() -> skipped).orElse(Ending.of(Kind.PASSED, "", TestPlace.NONE));
         return new CheckAnswer(
                 ending,
                 new CheckAnswer.Rows(endedRows, passedRows),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -12,13 +13,15 @@ import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -61,12 +64,24 @@ public final class TestEngines {
             .enableTestExecutionListenerAutoRegistration(false)
             .build());
 
-    /** The tests of a class, with those of its inner classes, but without {@link Junit4Tests}. */
-    TestPlan discover(Class<?> type, LauncherDiscoveryListener listener) {
-        return launcher.discover(request(List.of(DiscoverySelectors.selectClass(type)))
-                .filters(EngineFilter.excludeEngines(Junit4Tests.ENGINE))
+    /**
+     * The test methods of a class and of its inner classes, by their ids, in the order in which they would run. A filter
+     * collects them, because the finished test plan lacks those of {@link ClassTemplates}.
+     */
+    Map<UniqueId, MethodSource> discover(Class<?> type, LauncherDiscoveryListener listener, EngineFilter... engines) {
+        Map<UniqueId, MethodSource> methods = new LinkedHashMap<>();
+        PostDiscoveryFilter collector = test -> {
+            if (test.getSource().orElse(null) instanceof MethodSource source) {
+                methods.put(test.getUniqueId(), source);
+            }
+            return FilterResult.included("found");
+        };
+        launcher.discover(request(List.of(DiscoverySelectors.selectClass(type)))
+                .filters(engines)
+                .filters(collector)
                 .listeners(listener)
                 .build());
+        return methods;
     }
 
     /** Runs tests of one engine, which loads classes through the thread's context class loader. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.UniqueId;
 
 /** The process: it gets the tests of one learner or of an imported lab, and runs them as often as it is told. */
@@ -68,6 +69,7 @@ public final class TestHost {
         switch (request.u8()) {
             case TestProtocol.LOAD -> load(request);
             case TestProtocol.FIND -> find(request.text());
+            case TestProtocol.LIST -> list(Lists.read(request, Decoder::text));
             case TestProtocol.SUBJECT -> {
                 subject = (LinkedClasses) Codec.of(LinkedClasses.class).read(request);
                 sequences = null;
@@ -134,6 +136,17 @@ public final class TestHost {
                 tests = List.of(new TestMethod("", className, className, "", "", false, problem));
             }
             Lists.write(answer, tests, Codec.of(TestMethod.class)::write);
+        });
+    }
+
+    private void list(List<String> classNames) throws InterruptedException {
+        isolated(false, (loader, pipe) -> {
+            pipe.close();
+            List<String> tests = classNames.stream()
+                    .flatMap(name -> ReflectionSupport.tryToLoadClass(name, loader).toOptional().stream())
+                    .flatMap(FoundTests::namesIn)
+                    .toList();
+            Lists.write(answer, tests, Encoder::text);
         });
     }
 

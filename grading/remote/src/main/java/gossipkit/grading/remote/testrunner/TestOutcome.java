@@ -12,6 +12,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /** The result of one test method. Its failed rows are listed separately: the grader decides which of them count. */
 final class TestOutcome implements TestExecutionListener {
@@ -25,6 +26,7 @@ final class TestOutcome implements TestExecutionListener {
     private final int failedRowsMax;
     private final TestLoader loader;
     private final Runnable failed;
+    private TestPlan plan;
     private Throwable failure;
     private String notRun = "there is nothing in it to run";
     private boolean succeeded;
@@ -42,6 +44,11 @@ final class TestOutcome implements TestExecutionListener {
     }
 
     @Override
+    public void testPlanExecutionStarted(TestPlan started) {
+        plan = started;
+    }
+
+    @Override
     public void executionFinished(TestIdentifier one, TestExecutionResult result) {
         if (isEarlier(one)) {
             Trap.take();
@@ -51,7 +58,7 @@ final class TestOutcome implements TestExecutionListener {
             case FAILED ->
                 fail(one, result.getThrowable().orElseGet(() -> new AssertionError("it failed without a reason")));
             case ABORTED ->
-                notRun = result.getThrowable().map(TestOutcome::text).orElse("it was aborted");
+                notRun = result.getThrowable().map(TestOutcome::whyAborted).orElse("it was aborted");
             case SUCCESSFUL -> succeeded |= one.isTest();
         }
         noteTrap();
@@ -65,7 +72,7 @@ final class TestOutcome implements TestExecutionListener {
     }
 
     private boolean isEarlier(TestIdentifier one) {
-        return earlier.stream().anyMatch(Junit4Tests.idOf(one)::hasPrefix);
+        return earlier.stream().anyMatch(ClassTemplates.asDiscovered(Junit4Tests.idOf(one))::hasPrefix);
     }
 
     /** JUnit numbers the rows of a test as #1, #2 and so on. */
@@ -73,7 +80,7 @@ final class TestOutcome implements TestExecutionListener {
         if (!one.getUniqueId().contains(":#") && !Junit4Tests.isRow(one) || thrown instanceof EndlessCall) {
             fail(thrown);
         } else if (failedRows.size() <= failedRowsMax) {
-            String message = String.format("row \"%.100s\": %s", one.getDisplayName(), text(thrown));
+            String message = String.format("row \"%.100s\": %s", ClassTemplates.caseOf(one, plan), text(thrown));
             failedRows.add(new Row(one.getUniqueId(), message, lineOf(thrown)));
         }
         if (failedRows.size() > failedRowsMax) {
@@ -141,6 +148,11 @@ final class TestOutcome implements TestExecutionListener {
         } catch (RuntimeException | Error tricky) {
             return Optional.empty();
         }
+    }
+
+    /** The message of a false assumption, or the name of its exception if it has none. */
+    static String whyAborted(Throwable thrown) {
+        return text(thrown).replace(thrown.getClass().getName() + ": ", "");
     }
 
     /** What was thrown, in the words of its author, who may have written anything, or something that throws. */

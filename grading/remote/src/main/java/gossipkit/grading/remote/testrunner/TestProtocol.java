@@ -31,6 +31,9 @@ public final class TestProtocol {
     /** Sequences and their {@code PlaySettings} follow. The answer lists a {@code Comparison} for the first, or more. */
     public static final int COMPARE = 7;
 
+    /** The names of classes follow. The answer lists the test methods that the engines find in them. */
+    public static final int LIST = 8;
+
     /**
      * The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. Then
      * comes each failed row: its id, and the same four values.
