@@ -96,26 +96,6 @@ class LabImportTest {
 
     @Test
     @Tag("long")
-    void onlyADisabledTestGetsTheAdviceToIncludeIt() throws IOException {
-        String summary = pile("", "")
-                .with("in/MoreTest.java", """
-                import java.util.List; import org.junit.jupiter.api.*; class MoreTest {
-                    @Test @Disabled void later() { new Pile().top(); }
-                    @Test void never() { Assumptions.assumeTrue(new Pile().top() > 1); }
-                    @Nested @Disabled class Group { @Test void inner() { new Pile().top(); } }
-                }""")
-                .with("in/OldTest.java", """
-                public class OldTest { @org.junit.Test @org.junit.Ignore public void old() { new Pile().top(); } }
-                """)
-                .importWith(SampleExercise.DEFAULTS);
-
-        assertThat(summary.lines().filter(line -> line.contains("--include-disabled")))
-                .map(line -> line.replaceAll(".*[.-](later|inner|old|never):.*", "$1"))
-                .containsExactlyInAnyOrder("later", "inner", "old");
-    }
-
-    @Test
-    @Tag("long")
     void dataOfAnyEndingReachesTheTestsAndTheHandout() throws IOException {
         String reads = """
                 assert PileTest.class.getResourceAsStream("/Test.java").read() == 'c';

@@ -165,6 +165,11 @@ final class EarlierLab {
         return Optional.of(new ImportedStarter(present, proposed.origin())).filter(one -> keepsExisting && !wasRemoved);
     }
 
+    /** Whether disabled tests count; empty if the teacher has not chosen. */
+    Optional<Boolean> includesDisabled() {
+        return imported.texts(DisabledTests.KEY).stream().findFirst().map(value -> value.matches("(?i)true|yes|on"));
+    }
+
     boolean isTestsOnly() {
         return imported.texts("testsOnly").contains("true");
     }

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -354,12 +353,13 @@ final class ExerciseFolder {
         return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
     }
 
-    /** Whether the file declares tests, or may inherit some. */
+    /** Whether the file declares tests, or may get some from a supertype or a composed annotation. */
     boolean hasTests(ExerciseSource source) {
-        return source.declaresTests()
-                || source.name().contains("Test")
-                        && !Collections.disjoint(source.words(), Set.of("extends", "implements"))
-                        && reachedFrom(List.of(source)).stream().anyMatch(ExerciseSource::declaresTests);
+        return GraphSearch.from(
+                        List.of(source),
+                        one -> sources.stream().filter(one::buildsOn).toList())
+                .stream()
+                .anyMatch(ExerciseSource::declaresTests);
     }
 
     /** The files that {@code source} uses directly, in its code or by reflection. */

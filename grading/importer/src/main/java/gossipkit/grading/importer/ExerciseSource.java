@@ -33,6 +33,10 @@ record ExerciseSource(
         String text,
         Set<String> words,
         TypeReferences references) {
+    /** In tokens that are joined by spaces: a list of supertypes, or the name of an annotation. */
+    private static final Pattern HEADER_OR_ANNOTATION =
+            Pattern.compile(" (extends|implements) [^{;]*|(?<!\\S)@ (\\S+ \\. )*\\S+");
+
     static ExerciseSource read(String path, Path file) {
         return of(path, file, ProjectSources.text(file));
     }
@@ -112,6 +116,15 @@ record ExerciseSource(
     /** Whether this file's code names a type that the other file declares. */
     boolean uses(ExerciseSource other) {
         return other.types.stream().filter(words::contains).anyMatch(type -> resolvesTo(other, type));
+    }
+
+    /** Whether this file may have a type of the other file as a supertype or as an annotation. */
+    boolean buildsOn(ExerciseSource other) {
+        return uses(other)
+                && HEADER_OR_ANNOTATION
+                        .matcher(String.join(" ", JavaLexer.tokens(text)))
+                        .results()
+                        .anyMatch(part -> Stream.of(part.group().split(" ")).anyMatch(other.types::contains));
     }
 
     private boolean resolvesTo(ExerciseSource other, String type) {

@@ -79,8 +79,12 @@ final class HiddenTests {
                 && !type.getModifiers().contains(Modifier.ABSTRACT)
                 && (withSupertypes(type)
                                 .flatMap(one -> one.getEnclosedElements().stream())
-                                .anyMatch(HiddenTests::isTest)
+                                .anyMatch(member -> isTest(member) || isNested(member))
                         || type.getEnclosedElements().stream().anyMatch(HiddenTests::runsTests));
+    }
+
+    private static boolean isNested(Element member) {
+        return SourceAnnotation.on(member).anyMatch(mark -> mark.is("Nested"));
     }
 
     private static Stream<TypeElement> withSupertypes(TypeElement type) {
@@ -99,6 +103,10 @@ final class HiddenTests {
                 // A literal may name a member of the same class, as in @MethodSource("rows"), or a private file.
                 part.uses().add(nameOf(around).replaceFirst("#.*", "#") + literal.getValue());
                 part.uses().add(String.valueOf(literal.getValue()));
+                if (around instanceof TypeElement
+                        && SourceAnnotation.on(around).anyMatch(mark -> mark.is("(Method|Field)Source"))) {
+                    part.uses().add(nameOf(around).replace('#', '$') + "#" + literal.getValue());
+                }
             }
             for (Element used = symbol; used != null && isMember(used); used = used.getEnclosingElement()) {
                 part.uses().add(nameOf(used));
@@ -172,7 +180,8 @@ final class HiddenTests {
                 .filter(symbol -> runsTests(symbol) && !hidden.contains(nameOf(symbol)))
                 .filter(type -> withSupertypes((TypeElement) type)
                         .flatMap(one -> one.getEnclosedElements().stream())
-                        .anyMatch(member -> isTest(member) && !hidden.contains(nameOf(member))))
+                        .anyMatch(member -> (isTest(member) || isNested(member) && member.getEnclosingElement() != type)
+                                && !hidden.contains(nameOf(member))))
                 .map(HiddenTests::nameOf)
                 .toList();
     }

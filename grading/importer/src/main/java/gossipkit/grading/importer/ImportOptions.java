@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param excluded files, classes and checks that are no part of the lab
  * @param solution the folder with the reference, if the project also holds the starter
  * @param libraries jars, and folders of jars
- * @param includeDisabled whether tests count although they are marked as disabled
+ * @param includeDisabled whether tests count although they are marked as disabled; empty if no option says so
  * @param testsOnly whether learners get the classes, and write tests for them
  */
 public record ImportOptions(
@@ -27,7 +27,7 @@ public record ImportOptions(
         Optional<Path> starter,
         Optional<Path> solution,
         List<Path> libraries,
-        boolean includeDisabled,
+        Optional<Boolean> includeDisabled,
         boolean testsOnly) {
 
     /** The classes, members, files and folders that the teacher hands out on purpose. */

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.util.ElementFilter;
 
 /**
  * A task that {@code lab import} derives from test classes. A new lab has one task for each test class.
@@ -27,8 +30,8 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
         for (ExerciseSource test : roles.with(FileRole.TESTS, FileRole.PRIVATE)) {
             roles.exercise()
                     .types(test)
-                    .filter(HiddenTests::runsTests)
-                    .forEach(type -> classes.put(type.toString(), test));
+                    .flatMap(ImportedTask::testClassesIn)
+                    .forEach(type -> classes.put(HiddenTests.nameOf(type).replace('#', '$'), test));
         }
         Set<String> learnerNames = roles.written().stream()
                 .flatMap(one -> roles.skeleton(one).names().stream())
@@ -41,6 +44,15 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
                                 .count())
                         .thenComparing(ImportedTask::id))
                 .toList();
+    }
+
+    /** The class itself if it runs tests. An abstract class or an interface may have static members that do. */
+    private static Stream<Element> testClassesIn(Element type) {
+        return HiddenTests.runsTests(type)
+                ? Stream.of(type)
+                : ElementFilter.typesIn(type.getEnclosedElements()).stream()
+                        .filter(member -> member.getModifiers().contains(Modifier.STATIC))
+                        .flatMap(ImportedTask::testClassesIn);
     }
 
     /** A task of the lab that is being updated, with those of its classes that are still there. */
@@ -82,7 +94,7 @@ record ImportedTask(String id, List<String> classes, Set<String> words) {
     }
 
     private static String snakeCase(String name) {
-        return CheckInfo.kebab(name).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
+        return CheckInfo.kebab(name.replace('$', '_')).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
     }
 
     /** Adds this task to the tasks in lab.yaml. An existing task keeps its points. */

@@ -42,9 +42,7 @@ final class LabDraft {
         if (exercise.isTestsOnly()) {
             yaml.imported().put("testsOnly", true);
         }
-        if (options.includeDisabled()) {
-            yaml.imported().put("includeDisabled", true);
-        }
+        options.includeDisabled().ifPresent(choice -> yaml.imported().put(DisabledTests.KEY, choice));
     }
 
     /** Writes the lab's folder, except for the generated mutants. */

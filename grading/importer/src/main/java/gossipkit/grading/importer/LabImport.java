@@ -18,6 +18,8 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.JavaSetting;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs {@code lab import}: makes a lab from a teacher's project (the <i>exercise</i>), or updates such a lab. The lab
@@ -104,10 +107,6 @@ public final class LabImport {
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + contents + "\n"
                             + new LabChanges(earlier, draft, summary.checks()).text(staging, backups.newest())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + contents;
-            if (earlier.exists() && options.includeDisabled()) {
-                text +=
-                        "\nA disabled test counts only if lab.yaml gives it a weight, and does not list it under leftOut.\n";
-            }
             String lists = new HandoutSummary(draft).text();
             install(staging);
             return text + lists + summary.starterWarning();
@@ -128,22 +127,24 @@ public final class LabImport {
             throws IOException {
         LabYaml yaml = draft.yaml();
         excludeChecks(options.excluded(), draft, folder);
+        DisabledTests disabled = DisabledTests.settle(draft, options, folder, () -> referenceIn(folder));
         Lab tried = ProjectBuild.lab(sourcesIn(folder), release);
         List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
         LabTrial.Result trial =
                 earlier.exists() ? trial(tried, draft, folder) : trialWithLocaleFallback(tried, draft, folder);
+        trial.leftOut().putAll(disabled.leftOut());
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
             throw draft.roles()
                     .mainClass()
-                    .refusal("is used by no test that runs. Add one, or count disabled tests with --include-disabled");
+                    .refusal("is used by no test that counts. Add one that is not disabled, and that needs this class");
         }
         yaml.record(trial, tried);
         GraderAnnotations annotations = new GraderAnnotations(
                 draft.roles().exercise().tree(draft.roles().mainClass()).task(), checks);
         PointShares points = new PointShares(yaml.card(), checks, annotations, trial.rows());
         if (earlier.exists()) {
-            points.keep(draft.tasks(), earlier.checks());
+            points.keep(draft.tasks(), earlier.checks(), disabled.enabled());
         } else {
             points.share(draft.tasks());
         }
@@ -199,6 +200,7 @@ public final class LabImport {
             return LabTrial.run(
                     tried,
                     checksOf(tried),
+                    classesThatMustCount(tried, draft.earlier()),
                     sourcesIn(folder).reference(),
                     folder.resolve("starter"),
                     draft.earlier().checks(),
@@ -213,6 +215,19 @@ public final class LabImport {
                     .orElse(failed);
             throw new UsageError(explained.getMessage() + ImportSummary.possibleCauses(draft), failed);
         }
+    }
+
+    /** After the first import, the teacher decides which classes have a task. */
+    private static List<Class<?>> classesThatMustCount(Lab tried, EarlierLab earlier) {
+        return Stream.of(false, true)
+                .flatMap(hidden -> tried.project().listed().classes(hidden).stream())
+                .filter(type -> !earlier.exists() || type.getNestHost().isAnnotationPresent(Checks.class))
+                .toList();
+    }
+
+    private SubjectSources referenceIn(Path folder) {
+        ProjectSources sources = sourcesIn(folder);
+        return new SubjectSources("the reference", ProjectBuild.lab(sources, release), sources.reference());
     }
 
     private ProjectSources sourcesIn(Path folder) {

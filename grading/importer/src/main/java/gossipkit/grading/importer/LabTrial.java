@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.CheckSession;
 import gossipkit.grading.core.imported.ForbiddenSignatures;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
@@ -24,7 +25,6 @@ import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.io.IOException;
-import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,13 +38,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The trial run of {@code lab import}: runs a lab's tests on its reference, its starter and generated mutants. */
 public final class LabTrial {
-    private static final int LIMIT_FACTOR_MAX = 1_000;
+    /** The limits of the reference, before the trial has found out what it needs. */
+    static final CallLimits WIDEST_LIMITS = CallLimits.times(1_000);
+
     private static final int PROBLEMS_SHOWN = 10;
     private static final int MESSAGE_CHARS_MAX = 600;
 
@@ -58,6 +60,9 @@ public final class LabTrial {
     private final List<String> passedByStarter = new ArrayList<>();
     private final SortedSet<String> missingInStarter = new TreeSet<>();
     private final SortedMap<String, Integer> rows = new TreeMap<>();
+
+    /** The checks that were skipped or aborted on the reference, each with the first such answer. */
+    private final Map<CheckInfo, CheckAnswer> skipped = new LinkedHashMap<>();
 
     /** The checks that count, each with the steps and calls that the reference needs for it. */
     private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
@@ -101,32 +106,53 @@ public final class LabTrial {
         SortedMap<String, String> reference = new TreeMap<>();
         CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
         try {
-            return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), Set.of(), what -> {});
+            List<CheckInfo> checks = CheckCatalogue.of(lab).checks();
+            return run(lab, checks, List.of(), reference, kit.exercise(lab), Set.of(), what -> {});
         } catch (InterferingTests e) {
             throw new UsageError(
                     e.getMessage() + "\nEach passes alone: correct the tests, or set isolateTests in lab.yaml", e);
         }
     }
 
-    /** {@code countedBefore}: the ids of the checks before an update. Throws a UsageError if the reference fails. */
+    /**
+     * Throws a UsageError if the reference fails, or if a test cannot be counted.
+     *
+     * @param mustCount the classes in which each test that JUnit finds must be a check
+     * @param countedBefore the ids of the checks before an update
+     */
     static Result run(
             Lab lab,
             List<CheckInfo> checks,
+            List<Class<?>> mustCount,
             SortedMap<String, String> reference,
             Path starter,
             Set<String> countedBefore,
             Consumer<String> progress) {
         try (CheckSandbox sandbox = new CheckSandbox(lab);
-                LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
+                CheckSession process = sandbox.open(new Budget())) {
             return new LabTrial(lab, new TrialRunner(new Subjects(), process), countedBefore)
-                    .run(checks, new SubjectSources("the reference", lab, reference), starter, progress);
+                    .run(
+                            checks,
+                            linked -> new UncountedTests(lab, process.testsIn(mustCount, linked)),
+                            new SubjectSources("the reference", lab, reference),
+                            starter,
+                            progress);
         } catch (Ungradable why) {
-            why.requireSubjectAtFault();
-            throw new UsageError(why.subject() + " cannot be graded: " + why.reason());
+            throw refusal(why);
         }
     }
 
-    private Result run(List<CheckInfo> all, SubjectSources reference, Path starter, Consumer<String> progress)
+    static UsageError refusal(Ungradable why) {
+        why.requireSubjectAtFault();
+        return new UsageError(why.subject() + " cannot be graded: " + why.reason());
+    }
+
+    private Result run(
+            List<CheckInfo> all,
+            Function<LinkedSubject, UncountedTests> discovery,
+            SubjectSources reference,
+            Path starter,
+            Consumer<String> progress)
             throws Ungradable {
         Pattern randomness = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
         int seeds = lab.project().tests(true).values().stream().anyMatch(randomness.asPredicate())
@@ -134,7 +160,9 @@ public final class LabTrial {
                 ? SEEDS
                 : 1;
         CompiledSubject compiled = runner.subjects().compile(reference);
-        tryReference(runner.link(compiled), all, seeds, progress);
+        LinkedSubject linked = runner.link(compiled);
+        tryReference(linked, all, seeds, progress);
+        leaveOutSkippedTests(discovery.apply(linked));
         progress.accept("running the tests on the starter");
         boolean starterHasRun = tryStarter(starter);
         leaveOutFreeTests(new FreeTests(runner, compiled, limitFactor()), starterHasRun);
@@ -155,20 +183,19 @@ public final class LabTrial {
 
     private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds, Consumer<String> progress) {
         Set<String> problems = new LinkedHashSet<>();
-        CallLimits limits = CallLimits.times(LIMIT_FACTOR_MAX);
         boolean failuresPassAlone = true;
         for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
             for (CheckInfo check : all) {
                 progress.accept("running the task " + check.item().id() + " on the reference");
-                CheckAnswer answer = runner.run(reference, check, seed, limits);
+                CheckAnswer answer = runner.run(reference, check, seed, WIDEST_LIMITS);
                 rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
                 Kind kind = answer.ending().kind();
                 if (failuresPassAlone && kind != Kind.PASSED && kind != Kind.SKIPPED) {
-                    failuresPassAlone = !kind.isCutOff() && runner.passesAlone(reference, check, seed, limits);
+                    failuresPassAlone = !kind.isCutOff() && runner.passesAlone(reference, check, seed, WIDEST_LIMITS);
                 }
                 switch (kind) {
                     case PASSED -> checks.putIfAbsent(check, answer.usage());
-                    case SKIPPED -> leftOut.put(check.id(), whySkipped(check));
+                    case SKIPPED -> skipped.putIfAbsent(check, answer);
                     case FORBIDDEN -> problems.add(answer.ending().message());
                     default ->
                         problems.add("the reference fails " + check.id() + (seed > 1 ? " with the seed " + seed : "")
@@ -176,7 +203,6 @@ public final class LabTrial {
                 }
             }
         }
-        checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
         if (!problems.isEmpty()) {
             // A test may also reach such a member by reflection, or override it.
             new ForbiddenSignatures(reference.classes().classes())
@@ -200,13 +226,17 @@ public final class LabTrial {
         }
     }
 
-    private String whySkipped(CheckInfo check) {
-        boolean isDisabled = Stream.concat(Stream.of(check.method(), check.type()), check.nested().stream())
-                .flatMap((AnnotatedElement place) -> Stream.of(place.getAnnotations()))
-                .anyMatch(mark -> mark.annotationType().getSimpleName().matches("Disabled|Ignore"));
-        return isDisabled && !lab.project().outline().includeDisabled()
-                ? "it is disabled. A new import with --include-disabled counts it"
-                : "it is skipped, or does not run to its end";
+    private void leaveOutSkippedTests(UncountedTests uncounted) {
+        skipped.forEach((check, answer) -> {
+            String why = Harmless.line(answer.ending().message(), MESSAGE_CHARS_MAX);
+            uncounted.addSkipped(check, why, answer.rows().passed() > 0 || checks.containsKey(check));
+            if (DisabledTests.isMarked(check) && !lab.project().outline().includeDisabled()) {
+                leftOut.put(check.id(), "it is disabled");
+            } else {
+                leftOut.put(check.id(), why.isEmpty() ? "JUnit does not run it" : "JUnit skips it: " + why);
+            }
+        });
+        uncounted.requireNone();
     }
 
     private static String reason(Ending ending, CheckInfo check) {

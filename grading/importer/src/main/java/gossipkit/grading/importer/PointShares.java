@@ -77,7 +77,7 @@ final class PointShares {
     }
 
     /** Updates the tasks in an existing lab.yaml. Throws a {@link UsageError} if a task has no test left. */
-    void keep(List<ImportedTask> tasks, Set<String> earlierChecks) {
+    void keep(List<ImportedTask> tasks, Set<String> earlierChecks, Set<String> enabledChecks) {
         for (ImportedTask task : tasks) {
             List<CheckInfo> own = task.among(checks);
             if (own.isEmpty()) {
@@ -94,7 +94,8 @@ final class PointShares {
             boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(earlierChecks::contains);
             for (CheckInfo check : own) {
                 BigDecimal defaultWeight = earlierChecks.contains(check.id()) ? BigDecimal.ONE : BigDecimal.ZERO;
-                item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : defaultWeight);
+                boolean earnsAtOnce = isAllNew || enabledChecks.contains(check.id());
+                item.in("weights").putIfAbsent(nameOf(check), earnsAtOnce ? weightOf(check) : defaultWeight);
             }
             if (item.keys().contains("byRow")) {
                 LabYamlEditor byRow = item.in("byRow");

@@ -23,11 +23,15 @@ record TrialRunner(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     boolean passesAlone(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         return TestClassRun.isShared(check)
                 && subject.notCompiled(check).isEmpty()
-                && new TestClassRun(check, subject, sandbox, seed, limits)
-                                .alone(NO_SHRINKING)
-                                .ending()
-                                .kind()
-                        == Kind.PASSED;
+                && alone(subject, check, seed, limits) == Kind.PASSED;
+    }
+
+    /** How a check ends without the other tests of its class. */
+    Kind alone(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
+        return new TestClassRun(check, subject, sandbox, seed, limits)
+                .alone(NO_SHRINKING)
+                .ending()
+                .kind();
     }
 
     /** Runs the class of that check until a test fails. That spares a mutant the later tests, which may be slow. */

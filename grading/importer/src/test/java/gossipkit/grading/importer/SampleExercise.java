@@ -65,12 +65,17 @@ final class SampleExercise {
                 paths.apply("starter").findFirst(),
                 paths.apply("solution").findFirst(),
                 paths.apply("library").toList(),
-                line.contains("--include-disabled"),
+                Optional.of(line.contains("--include-disabled")).filter(choice -> line.contains("-disabled")),
                 line.contains("--tests-only"));
     }
 
     String importWith(ImportOptions options) {
         return new LabImport(course(), "own", alone -> 0, what -> {}).from(folder.resolve("in"), options);
+    }
+
+    /** Updates the lab from its own copy of the project. */
+    String updateWith(ImportOptions options) {
+        return new LabImport(course(), "own", alone -> 0, what -> {}).update(Optional.empty(), options);
     }
 
     private CourseFolder course() {

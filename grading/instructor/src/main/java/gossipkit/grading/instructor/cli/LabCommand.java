@@ -116,8 +116,11 @@ final class LabCommand extends Subcommand {
                     Optional<Path> starter,
             @Option(
                             names = "--include-disabled",
-                            description = "Also count tests that are marked @Disabled or @Ignore.")
+                            description =
+                                    "Count the tests with @Disabled or @Ignore that the reference passes. An update remembers this.")
                     boolean includeDisabled,
+            @Option(names = "--exclude-disabled", description = "Leave those tests out. An update remembers this too.")
+                    boolean excludeDisabled,
             @Option(
                             names = "--tests-only",
                             description =
@@ -127,6 +130,9 @@ final class LabCommand extends Subcommand {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
                         + KitCommand.of("course", "new", "DIR") + " writes one"));
+        if (includeDisabled && excludeDisabled) {
+            throw new UsageError("--include-disabled and --exclude-disabled contradict each other: remove one");
+        }
         ImportOptions options = new ImportOptions(
                 Objects.requireNonNullElse(classes, List.of()),
                 Objects.requireNonNullElse(given, List.of()),
@@ -136,7 +142,7 @@ final class LabCommand extends Subcommand {
                 starter,
                 solution,
                 Objects.requireNonNullElse(libraries, List.of()),
-                includeDisabled,
+                includeDisabled || excludeDisabled ? Optional.of(includeDisabled) : Optional.empty(),
                 testsOnly);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {

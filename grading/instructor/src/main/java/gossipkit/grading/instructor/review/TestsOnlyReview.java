@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that the instructor's own tests get 100 as a submission to a lab in which learners write only tests. */
@@ -26,6 +27,10 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
     private static final long SEED = 1;
     private static final int REASONS_SHOWN = 5;
     private static final String REMEDY = "Correct the tests, or delete the mutants that should not count";
+
+    /** The annotations that disable a test, with their arguments. */
+    private static final Pattern DISABLED =
+            Pattern.compile("@[\\w.]*\\b(Disabled|Ignore)\\b(\\s*\\((\"(\\\\.|[^\"\\\\]++)*+\"|[^\")]++)*+\\))?");
 
     private record Grade(boolean isFull, String result, List<String> reasons) {}
 
@@ -65,8 +70,11 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
         try (IsolatedTests sandbox = IsolatedTests.start()) {
             SortedMap<String, byte[]> data = lab.project().checkFiles(true);
             data.keySet().removeIf(path -> !FileKinds.mayBeData(path));
-            SubjectSources tests =
-                    new SubjectSources("your tests", lab, lab.project().tests(true)).withData(data);
+            SortedMap<String, String> files = lab.project().tests(true);
+            if (lab.project().outline().includeDisabled()) {
+                files.replaceAll((path, text) -> DISABLED.matcher(text).replaceAll(""));
+            }
+            SubjectSources tests = new SubjectSources("your tests", lab, files).withData(data);
             OwnTestsReport report = grader.grade(tests, SEED, sandbox, Progress.NONE);
             if (report.verdict() == Verdict.GRADER_ERROR) {
                 throw new GraderFault(report.reason().orElseThrow());

@@ -1,0 +1,24 @@
+package post;
+
+import static org.junit.jupiter.api.Assertions.*;
+import static post.Weights.check;
+
+import java.util.*;
+import java.util.stream.*;
+import org.junit.jupiter.api.*;
+import org.junit.jupiter.api.extension.*;
+import org.junit.jupiter.params.*;
+import org.junit.jupiter.params.aggregator.*;
+import org.junit.jupiter.params.converter.*;
+import org.junit.jupiter.params.provider.*;
+
+@ParameterizedClass
+@ValueSource(ints = {1, 2})
+abstract class Groups {
+    @Parameter int kilos;
+
+    @Nested class Group {
+        @Test void inheritedgroup() { check(kilos); }
+        @Test void inheritedagain() { check(kilos + 1); }
+    }
+}
