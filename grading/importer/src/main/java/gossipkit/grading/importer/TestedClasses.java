@@ -28,9 +28,9 @@ final class TestedClasses {
         folder = exercise.folder();
         if (exercise.used().stream().anyMatch(one -> mayBeTask(one) && !isPlainTask(one))) {
             exercise.used().stream().filter(folder::hasTests).forEach(file -> {
- addTestedAloneIn(file);
- addOwnersOfCalledBoilerplate(file);
-});
+                addTestedAloneIn(file);
+                addOwnersOfCalledBoilerplate(file);
+            });
         }
     }
 
