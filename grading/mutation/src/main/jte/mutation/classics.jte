@@ -35,7 +35,7 @@
 @endif
 <h3>The change</h3>
 <p>${classic.result().mutant().wrong()}</p>
-<pre class="diff" tabindex="0" role="group" aria-label="The diff of ${classic.id()}">@for(String line : page.report().differences().get(classic.id()).diff())<span class="${line.startsWith("+") ? "added" : line.startsWith("-") ? "removed" : ""}">${line}</span>@endfor</pre>
+@template.mutation.diff(report = page.report(), id = classic.id())
 </div>
 `)
 @endfor

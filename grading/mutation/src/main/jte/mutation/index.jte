@@ -35,7 +35,7 @@
 <tr>
 <th scope="row"><a href="${link}">${report.lab().id()}</a></th>
 @if(report.matrix().hasScore())
-<td>@template.mutation.score(score = report.score(), origins = report.provenance().mutants())</td>
+<td>@template.mutation.score(score = report.score(), origins = report.provenance().mutants())@if(report.matrix().markingNote().isPresent())<p class="soft">${report.matrix().markingNote().get()}</p>@endif</td>
 <td>@template.mutation.outcome(outcome = report.pit().reference())</td>
 <td>@template.mutation.variants(pit = report.pit())</td>
 <td><a href="${link}#survivors">${report.openSurvivorsText()}</a></td>
@@ -60,12 +60,12 @@
 @template.piece.fold(id = "legend", summary = @`<h2>What the columns mean</h2>`, content = @`
 <div class="stack">
 <dl class="facts">
-<dt>written mutants</dt><dd>Bugs that an author wrote, as diffs against the reference. One is killed when a check fails on it.</dd>
+<dt>written mutants</dt><dd>Bugs that an author wrote, as diffs against the reference. One is killed when a check fails on it, and that costs something in your course.</dd>
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / all. If the checks were tuned on these mutants, the score overstates what they catch.</dd>
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
 <dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
 @template.mutation.kinds()
-<dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
+<dt>open survivors</dt><dd>Mutants that are not killed, and that have no valid exclusion.</dd>
 <dt>${MatrixText.NAMES_RULE}</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 <dt>${MutationPhrases.FINDS_LINE}</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>

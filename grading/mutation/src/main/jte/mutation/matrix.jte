@@ -13,7 +13,8 @@
 <table class="matrix sortable">
 <thead><tr>
 <th scope="col"><button type="button">mutant</button></th>
-<th scope="col"><button type="button">score</button></th>
+<th scope="col" class="score"><button type="button">score</button></th>
+<th scope="col" class="verdict"><button type="button">verdict</button></th>
 <th scope="col"><button type="button">kills</button></th>
 @for(CheckKills check : page.checks())
 <th scope="col" class="check" data-kills="${check.kills().size()}"><button type="button" title="${check.check()}">${check.check()}</button></th>
@@ -24,7 +25,8 @@
 !{String id = result.mutant().id();}
 <tr>
 <th scope="row"><a href="${page.link(result)}" title="${result.mutant().title()}">${id}</a></th>
-<td class="number" data-value="${result.score().tenths()}">${result.score().toString()}</td>
+<td class="number score" data-value="${result.score().tenths()}">${result.score().toString()}</td>
+<td class="verdict">${result.verdict()}</td>
 <td class="number" data-value="${result.killedBy().size()}">${result.killedBy().size()}</td>
 @for(CheckKills check : page.checks())
 @if(check.alone().contains(id))

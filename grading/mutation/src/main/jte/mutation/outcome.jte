@@ -5,7 +5,7 @@
 
 @if(outcome.results().isPresent())
 @template.mutation.score(score = outcome.results().get().score(), origins = outcome.origins())
-<p class="soft">${outcome.results().get().breakdown()}</p>
+<p class="soft">${outcome.breakdown()}</p>
 @else
 @template.piece.badge(text = outcome.text(), tone = outcome.stale() ? Tone.WARN : Tone.PLAIN)
 @endif

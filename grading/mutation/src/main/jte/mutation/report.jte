@@ -29,15 +29,13 @@
 @template.mutation.suggested(suggested = report.suggested().get(), lab = report.lab())
 @endif
 @template.mutation.scores(report = report)
-@if(report.cost().isPresent())
-@template.mutation.cost(cost = report.cost().get())
-@endif
 @if(!report.classics().isEmpty())
 @template.mutation.classics(page = page)
 @endif
 @template.mutation.tasks(page = page)
 @template.mutation.survivors(page = page)
 @template.mutation.matrix(page = page)
+@template.mutation.changes(page = page)
 @if(!report.lab().rules().isEmpty())
 @template.mutation.rules(page = page)
 @endif
@@ -95,11 +93,11 @@
 @template.piece.fold(id = "legend", summary = @`<h2>Legend</h2>`, content = @`
 <div class="stack">
 <dl class="facts">
-<dt>written mutant</dt><dd>This is ${MutationPhrases.MUTANT}. It is killed when, with every seed, a check fails on it or stops it at a limit.</dd>
+<dt>written mutant</dt><dd>This is ${MutationPhrases.MUTANT}. It is killed when, with every seed, a check fails on it or stops it at a limit. If your course lets a check fail at no cost, a mutant is killed only if it loses points or the pass, and is left out if it concerns only dropped tasks.</dd>
 <dt>PIT</dt><dd>A tool that makes small automatic changes of the reference, and of the variants, which are other correct solutions.</dd>
 <dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed. If the course changes the marking, both are the course's with the first seed. The final mark is for work that is on time, with full points in the mark's other parts.</dd>
 <dt>record and cache</dt><dd>Results of earlier runs of the same code and checks. The record is in the lab's <span class="mono">mutants/failures</span>. The cache is on the machine that wrote this report.</dd>
-<dt>the matrix</dt><dd>■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to the file that it changes: tick Killed there.</dd>
+<dt>the matrix</dt><dd>■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to its change. The verdict says whether the mutant passes, unless that depends on guarantees that have not run on it.</dd>
 </dl>
 </div>
 `)

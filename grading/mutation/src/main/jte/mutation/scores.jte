@@ -14,6 +14,9 @@
 <span class="badge">none written</span>
 @else
 @template.mutation.score(score = report.score(), origins = report.provenance().mutants())
+@if(report.matrix().markingNote().isPresent())
+<p class="soft">${report.matrix().markingNote().get()}</p>
+@endif
 @endif
 <p class="soft">The reference has ${reference.score().toString()} of ${reference.maxScore()} points@if(reference.bonusMax() > 0), bonus ${reference.bonus().toString()} of ${reference.bonusMax()}@endif.</p>
 </div>

@@ -17,7 +17,7 @@
 @if(!mutation.isOpen())
 <div class="part"><dt>reason</dt><dd>${mutation.exclusion().get().reason()}</dd></div>
 @endif
-<div class="part"><dt>${survivor.run().isPresent() ? "witness" : "no witness"}</dt><dd class="quoted">${survivor.evidence()}</dd></div>
+<div class="part"><dt>${survivor.isNoticed() ? "marking" : survivor.run().isPresent() ? "witness" : "no witness"}</dt><dd class="quoted">${survivor.evidence()}</dd></div>
 @if(survivor.run().flatMap(run -> run.answers()).isPresent())
 !{var answers = survivor.run().get().answers().get();}
 <div class="part"><dt>original</dt><dd class="quoted mono">${answers.expected()}</dd></div>
@@ -31,7 +31,7 @@
 <p class="soft">${survivor.runHeading()}:</p>
 <pre class="quoted" tabindex="0" role="group" aria-label="${survivor.runHeading()}">${survivor.run().get().diagram().get()}</pre>
 @endif
-@if(mutation.isOpen())
+@if(mutation.isOpen() && !survivor.isNoticed())
 <p>
 @if(survivor.killer().isPresent())
 It is killed by <a href="#suggested-${survivor.killer().getAsInt()}">suggested test ${survivor.killer().getAsInt()}</a>.

@@ -12,11 +12,11 @@
 <section class="card stack" id="survivors">
 <h2>Survivors</h2>
 @if(page.report().openSurvivors() > 0)
-<p><span class="badge bad">${page.report().openSurvivors()} open</span> No check kills these, and they have no valid exclusion. A witness is a run in which a mutant of PIT answers differently from its original.</p>
+<p><span class="badge bad">${page.report().openSurvivors()} open</span> These fail no check that costs anything, and have no valid exclusion. A witness is a run in which a mutant of PIT answers differently from its original.</p>
 @elseif(pit.isComplete())
-<p><span class="badge good">none open</span> Every ${written} is killed. Each mutant of PIT is killed, or has an exclusion.</p>
+<p><span class="badge good">none open</span> Every ${written} is killed${page.report().matrix().markingNote().isPresent() ? " or left out" : ""}. Each mutant of PIT is killed, or has an exclusion.</p>
 @else
-<p><span class="badge good">none known</span> Every ${written} is killed.</p>
+<p><span class="badge good">none known</span> Every ${written} is killed${page.report().matrix().markingNote().isPresent() ? " or left out" : ""}.</p>
 @endif
 @if(pit.hasExclusions())
 <p><a href="#exclusions">The survivors with an exclusion</a> are at the end of this page.</p>
@@ -35,8 +35,8 @@
 @endif
 PIT is a tool that generates more mutants. To see which of them survive, add <code>--with-pit</code>. In a checkout, you can also run <code>mvn -Pmutation verify</code> first.</p>
 @endif
-@for(MutantResult result : page.report().matrix().survivors())
-<p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>
+@for(MutantResult result : page.report().survivors())
+<p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)@if(!result.killedBy().isEmpty()) <span class="soft">It fails ${String.join(", ", result.killedBy())}, at no cost in this course.</span>@endif</p>
 @endfor
 @if(pit.openSurvivors() > 0)
 <p><strong>If a mutant of PIT breaks a rule,</strong> ${Survivor.remedy(page.report().lab())}

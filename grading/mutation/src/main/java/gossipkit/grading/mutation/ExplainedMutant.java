@@ -1,6 +1,10 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkingScheme;
+import gossipkit.grading.report.text.ReportMark;
 import java.util.Optional;
 
 /**
@@ -14,13 +18,12 @@ public record ExplainedMutant(MutantResult result, Points points, MutantVerdict 
         this(result, result.score(), verdict, Optional.empty());
     }
 
-    /** This mutant with what it gets in a course. */
-    public ExplainedMutant with(CourseGrade grade) {
+    /** This mutant with its grade in a course. Full points in the mark's other parts can make that a pass. */
+    ExplainedMutant with(GradeReport grade) {
+        Mark mark = MarkingScheme.markWithFullParts(grade.lab(), ReportMark.scoreOf(grade));
+        Optional<String> reason = mark.passed() ? Optional.empty() : MutantVerdict.reason(grade);
         return new ExplainedMutant(
-                result,
-                grade.points(),
-                new MutantVerdict(grade.reason(), verdict.killer()),
-                Optional.of(grade.finalMark()));
+                result, grade.score(), new MutantVerdict(reason, verdict.killer()), Optional.of(mark.points()));
     }
 
     /** {@code , final mark 69.0}; empty without a course's marking. */

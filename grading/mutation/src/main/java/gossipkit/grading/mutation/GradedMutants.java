@@ -59,7 +59,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         if (hidden.isEmpty()) {
             return Stream.empty();
         }
-        FailureRecord record = recordOf(catalogue);
+        OutcomeStore record = recordOf(catalogue);
         Stream<KnownMutant> onlyHidden =
                 all.filter(mutant -> record.failed(mutant, visible).isEmpty()
                         && !record.failed(mutant, hidden).isEmpty());
@@ -78,9 +78,9 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     /** Learners cannot kill a mutant that only exceeds a limit, since a hanging test is no kill. */
     private boolean isCaughtOnlyByLimits(KnownMutant mutant) {
         CheckCatalogue catalogue = catalogue();
-        MutantFailures found = FailureRecord.committed(kit.failures(catalogue.lab()), runOf(catalogue))
+        MutantFailures found = new FailureRecord(kit.failures(catalogue.lab()), runOf(catalogue))
                 .find(mutant)
-                .orElseGet(() -> recordOf(catalogue).get(mutant));
+                .orElseGet(() -> recordOf(catalogue).of(mutant, catalogue.base()));
         return found.failed().isEmpty() && !found.killers().isEmpty();
     }
 
@@ -90,7 +90,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
      */
     public double shareOfBareCalls() {
         CheckCatalogue catalogue = catalogue();
-        FailureRecord record = recordOf(catalogue);
+        OutcomeStore record = recordOf(catalogue);
         Predicate<KnownMutant> isKilledByAnyCall = mutant -> mutant.title().matches(".* becomes .*return null;.*")
                 || !record.of(mutant, hiddenIn(catalogue))
                         .idsWith(Outcome.CRASHED, Outcome.TIMED_OUT)
@@ -112,9 +112,8 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 .toList();
     }
 
-    private FailureRecord recordOf(CheckCatalogue catalogue) {
-        return FailureRecord.kept(
-                ResultStore.inCache(kit, lab, "graded mutants"), runOf(catalogue), FailureRecord.SEED);
+    private OutcomeStore recordOf(CheckCatalogue catalogue) {
+        return new OutcomeStore(ResultStore.inCache(kit, lab, "graded mutants"), runOf(catalogue), FailureRecord.SEED);
     }
 
     private MutantRun runOf(CheckCatalogue catalogue) {

@@ -1,28 +1,30 @@
 package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.mutation.MutantJob.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import net.jqwik.api.Property;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Fills a lab's kill matrix in two steps. {@link #decide} finds one killer for each mutant, which is enough for the
- * score, and {@link #complete} runs the rest. Results in the committed {@link FailureRecord} or the cache are reused.
+ * score, and {@link #complete} runs the rest. Results in the committed {@link FailureRecord} or the {@link OutcomeStore} are
+ * reused.
  */
 public final class IncrementalMatrix {
 
     private final MutantRun run;
     private final List<KnownMutant> mutants;
     private final FailureRecord committed;
-    private final EarlierKillers earlierKillers;
-    private final List<CheckInfo> courseChecks;
     private final List<Row> rows = new ArrayList<>();
 
     /** Reads the record and the cache of that kit, and runs nothing. */
@@ -30,14 +32,10 @@ public final class IncrementalMatrix {
         Lab lab = run.catalogue().lab();
         this.run = run;
         this.mutants = mutants;
-        this.committed = FailureRecord.committed(kit.failures(lab), run);
-        this.earlierKillers = new EarlierKillers(kit, run.catalogue(), committed);
-        this.courseChecks = run.catalogue().checks().stream()
-                .filter(check -> !FailureRecord.covers(check))
-                .toList();
+        this.committed = new FailureRecord(kit.failures(lab), run);
         for (long seed : run.seeds()) {
-            FailureRecord cache = FailureRecord.kept(ResultStore.inCache(kit, lab, "mutants " + seed), run, seed);
-            mutants.forEach(mutant -> rows.add(new Row(mutant, seed, cache)));
+            OutcomeStore store = new OutcomeStore(ResultStore.inCache(kit, lab, "mutants " + seed), run, seed);
+            mutants.forEach(mutant -> rows.add(new Row(mutant, seed, store)));
         }
     }
 
@@ -55,115 +53,134 @@ public final class IncrementalMatrix {
     }
 
     public boolean isComplete() {
-        return rows.stream().allMatch(row -> row.complete);
+        return rows.stream().allMatch(Row::isComplete);
     }
 
     /** Runs whatever is missing. If interrupted, the next command resumes. */
     public List<MutantResult> complete(Progress progress) {
         MutantQueue queue = new MutantQueue(run, progress);
-        rows.stream().filter(row -> !row.complete).forEach(row -> row.queueRest(queue));
+        rows.stream().filter(row -> !row.isComplete()).forEach(row -> row.queueRest(queue));
         queue.drain();
         return results();
     }
 
+    /** Runs those guarantees on each mutant that needs them, with each seed. */
+    void runGuarantees(List<CheckInfo> guarantees, Predicate<KnownMutant> needsThem, Progress progress) {
+        MutantQueue queue = new MutantQueue(run, progress);
+        rows.stream()
+                .filter(row -> needsThem.test(row.mutant))
+                .forEach(row -> row.queue(queue, Kind.EACH_CHECK, row.known.missing(guarantees)));
+        queue.drain();
+    }
+
     /** Where the result of each mutant with each seed comes from, such as the record or the cache. */
     public List<ResultOrigin> origins() {
-        return rows.stream().map(row -> row.origin).toList();
+        return rows.stream().map(Row::origin).toList();
     }
 
     private List<MutantResult> results() {
-        return resultsIn(run.catalogue());
-    }
-
-    /** The results so far, with the points that the lab of that catalogue awards. */
-    public List<MutantResult> resultsIn(CheckCatalogue catalogue) {
         return mutants.stream()
-                .map(mutant -> MutantResult.of(mutant, failuresOf(mutant), catalogue))
+                .map(mutant -> MutantResult.of(mutant, outcomesOf(mutant), run.catalogue()))
                 .toList();
     }
 
-    private List<MutantFailures> failuresOf(KnownMutant mutant) {
+    /** What is known of the mutant with each seed; nothing if it is not in this matrix. */
+    List<MutantFailures> outcomesOf(KnownMutant mutant) {
         return rows.stream()
                 .filter(row -> row.mutant.id().equals(mutant.id()))
-                .map(row -> row.failuresSoFar)
+                .map(row -> row.firstKill.plus(row.known))
                 .toList();
+    }
+
+    /** The number of tries estimates a check's cost. A measured time would make the order depend on the load. */
+    private static int tries(CheckInfo check) {
+        return AnnotationSupport.findAnnotation(check.method(), Property.class)
+                .map(property -> property.tries() == Property.TRIES_NOT_SET ? Integer.MAX_VALUE : property.tries())
+                .orElse(1);
     }
 
     /** What is known of one mutant with one seed. */
     private final class Row {
-
         private final KnownMutant mutant;
         private final long seed;
-        private final FailureRecord cache;
-        /** The course's own checks for this mutant, which the committed record omits. */
-        private final List<CheckInfo> unrecorded;
+        private final OutcomeStore store;
+        private final List<CheckInfo> checks;
+        private final List<CheckInfo> ofCourse;
+        private final Optional<MutantFailures> recorded;
+        private MutantFailures known;
+        private boolean hasRun;
 
-        private MutantFailures failuresSoFar = MutantFailures.NONE;
-        /** Also selects the work left: only the unrecorded checks if RECORD_AND_NOW, or else a whole grade. */
-        private ResultOrigin origin = ResultOrigin.NOW;
+        /** From a run that ended at its first killer. It names no rule, so it is not stored. */
+        private MutantFailures firstKill = MutantFailures.NONE;
 
-        private boolean complete;
-
-        Row(KnownMutant mutant, long seed, FailureRecord cache) {
+        Row(KnownMutant mutant, long seed, OutcomeStore store) {
             this.mutant = mutant;
             this.seed = seed;
-            this.cache = cache;
-            this.unrecorded = courseChecks.stream()
-                    .filter(check -> mutant.bonus() || !check.item().bonus())
+            this.store = store;
+            checks = mutant.bonus() ? run.catalogue().checks() : run.catalogue().base();
+            ofCourse = checks.stream()
+                    .filter(check -> !FailureRecord.covers(check))
                     .toList();
-            Optional<MutantFailures> recorded = seed == FailureRecord.SEED ? committed.find(mutant) : Optional.empty();
-            if (recorded.isPresent() && unrecorded.isEmpty()) {
-                completeWith(recorded.get(), ResultOrigin.RECORD);
-            } else if (recorded.flatMap(MutantFailures::first).isPresent()) {
-                // The record has a failure, so only the course's checks are missing. A recorded survivor needs the full
-                // grade of the next branch, since a course's check may be its first failure.
-                failuresSoFar = recorded.get();
-                origin = ResultOrigin.RECORD_AND_NOW;
-                cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, ResultOrigin.RECORD_AND_CACHE));
-            } else {
-                cache.find(mutant).ifPresent(found -> completeWith(found, ResultOrigin.CACHE));
-            }
+            // A recorded survivor needs a whole grade, since a course's check may be its first failure.
+            recorded = (seed == FailureRecord.SEED ? committed.find(mutant) : Optional.<MutantFailures>empty())
+                    .filter(found -> ofCourse.isEmpty() || found.first().isPresent())
+                    .map(found -> found.after(
+                            checks.stream().filter(FailureRecord::covers).toList()));
+            known = recorded.orElse(MutantFailures.NONE).plus(store.known(mutant));
+        }
+
+        boolean isComplete() {
+            return known.missing(checks).isEmpty();
         }
 
         boolean isUndecided() {
-            return !complete && failuresSoFar.killers().isEmpty();
+            return !isComplete() && firstKill.plus(known).killers().isEmpty();
         }
 
+        /** A course's checks are usually written for the mutants that have survived so far. */
         void queueEarlierKillers(MutantQueue queue) {
-            // A course's checks are usually written for the mutants that have survived so far.
-            List<CheckInfo> killers = Stream.concat(earlierKillers.of(mutant).stream(), unrecorded.stream())
-                    .distinct()
-                    .toList();
-            if (killers.isEmpty() || origin == ResultOrigin.RECORD_AND_NOW) {
+            List<String> earlier = store.earlier(mutant)
+                    .or(() -> committed.findEarlier(mutant))
+                    .map(MutantFailures::killers)
+                    .orElse(List.of());
+            Stream<CheckInfo> cheapestFirst = checks.stream()
+                    .filter(check -> earlier.contains(check.id()))
+                    .sorted(Comparator.comparingInt(IncrementalMatrix::tries));
+            List<CheckInfo> killers =
+                    Stream.concat(cheapestFirst, ofCourse.stream()).distinct().toList();
+            if (killers.isEmpty()) {
                 queueRest(queue);
             } else {
-                queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> failuresSoFar = found);
+                queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> firstKill = found);
             }
         }
 
         void queueRest(MutantQueue queue) {
-            if (origin == ResultOrigin.RECORD_AND_NOW) {
-                queue.add(Kind.EACH_CHECK, mutant, seed, unrecorded, found -> {
-                    cache.put(mutant, unrecorded, found);
-                    addToRecorded(found, origin);
-                });
+            if (recorded.isPresent()) {
+                queue(queue, Kind.EACH_CHECK, known.missing(checks));
             } else {
-                queue.add(Kind.GRADE, mutant, seed, List.of(), found -> {
-                    cache.put(mutant, found);
-                    earlierKillers.remember(mutant, found);
-                    completeWith(found, origin);
+                queue(queue, Kind.GRADE, checks);
+            }
+        }
+
+        void queue(MutantQueue queue, Kind kind, List<CheckInfo> wanted) {
+            if (!wanted.isEmpty()) {
+                queue.add(kind, mutant, seed, wanted, found -> {
+                    store.add(mutant, found.after(wanted));
+                    known = known.plus(found.after(wanted));
+                    hasRun |= !wanted.get(0).isGuarantee();
                 });
             }
         }
 
-        private void addToRecorded(MutantFailures found, ResultOrigin from) {
-            completeWith(failuresSoFar.plus(found, run.catalogue()), from);
-        }
-
-        private void completeWith(MutantFailures found, ResultOrigin from) {
-            failuresSoFar = found;
-            origin = from;
-            complete = true;
+        ResultOrigin origin() {
+            boolean isNow = hasRun || !isComplete();
+            if (recorded.isEmpty()) {
+                return isNow ? ResultOrigin.NOW : ResultOrigin.CACHE;
+            } else if (ofCourse.isEmpty()) {
+                return ResultOrigin.RECORD;
+            }
+            return isNow ? ResultOrigin.RECORD_AND_NOW : ResultOrigin.RECORD_AND_CACHE;
         }
     }
 }

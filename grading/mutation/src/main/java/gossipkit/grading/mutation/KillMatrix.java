@@ -3,6 +3,7 @@ package gossipkit.grading.mutation;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -13,12 +14,19 @@ import java.util.stream.Stream;
  * @param seeds with how many seeds in a row
  * @param reference the reference's report with the first seed, or with the first at which a check did not pass
  * @param mutants one result for each, in the catalogue's order; none if the reference fails a check
+ * @param wholeLab the score of the whole lab, if the results are those of a course's marking
  */
-public record KillMatrix(long seed, int seeds, GradeReport reference, List<MutantResult> mutants) {
+public record KillMatrix(
+        long seed, int seeds, GradeReport reference, List<MutantResult> mutants, Optional<Score> wholeLab) {
 
     /** Drops the results if the reference fails a check, since that check would seem to kill every mutant. */
     public KillMatrix {
         mutants = reference.allFailures().isEmpty() ? mutants : List.of();
+    }
+
+    /** The same matrix with the results under a course's marking. */
+    public KillMatrix marked(List<MutantResult> inCourse) {
+        return new KillMatrix(seed, seeds, reference, inCourse, Optional.of(score()));
     }
 
     /** The ids of the checks that the reference does not pass. */
@@ -88,7 +96,21 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The share of the written mutants that is killed. */
     public Score score() {
-        return score(written(), result -> result.status() == MutantResult.Status.KILLED);
+        return score(
+                written().stream()
+                        .filter(result -> result.status() != MutantResult.Status.LEFT_OUT)
+                        .toList(),
+                result -> result.status() == MutantResult.Status.KILLED);
+    }
+
+    /** What the course's marking changes of the score; empty if nothing. */
+    public Optional<String> markingNote() {
+        return wholeLab.flatMap(score()::besides);
+    }
+
+    /** The score, with that of the whole lab if it differs. */
+    public String scoreText() {
+        return score() + markingNote().map(note -> " (" + note + ")").orElse("");
     }
 
     private static Score score(List<MutantResult> all, Predicate<MutantResult> counts) {

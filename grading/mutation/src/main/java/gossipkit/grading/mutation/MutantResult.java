@@ -2,6 +2,7 @@ package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ import java.util.function.BinaryOperator;
  *
  * @param mutant which one
  * @param status whether it was caught
+ * @param passes whether it passes with the first seed; empty if that depends on guarantees that have not run
  * @param score the best score that it got with any seed
  * @param bonus the best bonus that it got with any seed; only of mutants of the bonus
  * @param lost the items that it lost points at with some seed, in their order, and the most that it lost there
@@ -28,6 +31,7 @@ import java.util.function.BinaryOperator;
 public record MutantResult(
         KnownMutant mutant,
         Status status,
+        Optional<Boolean> passes,
         Points score,
         Optional<Points> bonus,
         Map<Item, Points> lost,
@@ -44,10 +48,19 @@ public record MutantResult(
     static MutantResult of(KnownMutant mutant, List<MutantFailures> runs, CheckCatalogue catalogue) {
         if (runs.get(0).notCompiled()) {
             return new MutantResult(
-                    mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.empty());
+                    mutant,
+                    Status.NOT_COMPILED,
+                    Optional.of(false),
+                    Points.ZERO,
+                    Optional.empty(),
+                    Map.of(),
+                    List.of(),
+                    Optional.empty());
         }
+        List<GradeReport> reports =
+                runs.stream().map(run -> run.grade(catalogue)).toList();
         List<List<ItemReport>> grades =
-                runs.stream().map(run -> run.items(catalogue)).toList();
+                reports.stream().map(GradeReport::allItems).toList();
         Map<Item, Points> lost = new TreeMap<>();
         grades.stream()
                 .flatMap(List::stream)
@@ -56,18 +69,34 @@ public record MutantResult(
                         item.item(),
                         Points.of(item.item().points()).minus(item.points()),
                         BinaryOperator.maxBy(Comparator.naturalOrder())));
-        List<String> killers = new ArrayList<>(runs.get(0).killers());
+        List<String> killers =
+                new ArrayList<>(runs.get(0).only(catalogue.checks()).killers());
         runs.forEach(run -> killers.retainAll(run.killers()));
+        boolean hasGuarantees =
+                runs.get(0).missing(CourseMarking.guaranteesOf(catalogue)).isEmpty();
         Status status = runs.stream().anyMatch(run -> run.killers().isEmpty()) ? Status.SURVIVED : Status.KILLED;
         Optional<Points> bonus = Optional.of(best(grades, true)).filter(points -> mutant.bonus());
         return new MutantResult(
                 mutant,
                 status,
+                Optional.of(reports.get(0).passed()).filter(passed -> !passed || hasGuarantees),
                 best(grades, false),
                 bonus,
                 lost,
                 killers,
                 runs.get(0).first());
+    }
+
+    /** This result with the points and the pass of another marking, and its status there. */
+    MutantResult marked(MutantResult inCourse, Status other) {
+        return new MutantResult(
+                mutant, other, inCourse.passes, inCourse.score, inCourse.bonus, inCourse.lost, killedBy, first);
+    }
+
+    /** For a column beside the score, such as {@code killed, not passed}. */
+    public String verdict() {
+        return status.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + passes.map(passed -> passed ? ", passed" : ", not passed").orElse("");
     }
 
     private static Points best(List<List<ItemReport>> grades, boolean ofBonus) {
@@ -82,10 +111,12 @@ public record MutantResult(
 
     /** What can become of a mutant. */
     public enum Status {
-        /** With every seed, a check failed, or stopped it at a limit. */
+        /** With every seed, a check failed, or stopped it at a limit. In a course, that cost points or the pass. */
         KILLED,
-        /** With some seed, every check passed. */
+        /** With some seed, every check passed, or no failure cost anything. */
         SURVIVED,
+        /** It concerns only tasks that the course drops, and counts in no score. */
+        LEFT_OUT,
         /** An error in the mutant, which counts in no score. */
         NOT_COMPILED
     }

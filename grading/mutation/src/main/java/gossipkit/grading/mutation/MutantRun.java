@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -103,7 +104,7 @@ public final class MutantRun {
     }
 
     public KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
-        return new KillMatrix(seed, seeds, reference, results);
+        return new KillMatrix(seed, seeds, reference, results, Optional.empty());
     }
 
     /**
@@ -166,12 +167,6 @@ public final class MutantRun {
                 .orElse(MutantVerdict.NOT_COMPILED);
     }
 
-    /** Grades a mutant that compiles as a submission, with the first seed. */
-    public GradeReport gradeAsSubmission(KnownMutant mutant) {
-        return withLoaded(subjects, mutant, subject -> graded(grader.grade(subject, seed, Optional.empty())))
-                .orElseThrow();
-    }
-
     /** Nobody passes with a classic mistake, so a check that shows one saves the rest of the grade. */
     private GradeReport decidingGrade(LoadedSubject subject, List<CheckInfo> ofMistake) {
         return Optional.of(ofMistake)
@@ -198,7 +193,7 @@ public final class MutantRun {
     MutantFailures untilKilled(KnownMutant mutant, List<CheckInfo> checks, long one) {
         Grader outcomes = new Grader(catalogue(), SuiteSettings.outcomesOnly());
         return withLoaded(quickLoader(), mutant, subject -> outcomes.firstKiller(subject, one, checks))
-                .map(killer -> killer.map(MutantFailures::killedBy).orElse(MutantFailures.NONE))
+                .map(killer -> MutantFailures.of(killer.stream().map(CheckInfo::id), Outcome.FAILED))
                 .orElse(MutantFailures.NOT_COMPILED);
     }
 

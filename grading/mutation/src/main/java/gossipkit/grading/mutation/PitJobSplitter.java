@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,10 +31,17 @@ final class PitJobSplitter {
 
     private record Part(PitTarget target, PitJob job) {}
 
-    /** @param results receives the results of each finished target, from one thread at a time */
-    PitJobSplitter(Subjects subjects, List<PitTarget> targets, BiConsumer<PitTarget, PitResults> results) {
+    /**
+     * @param tried gives a target's results so far; none if its mutants are to be tried for the first time
+     * @param results receives the results of each finished target, from one thread at a time
+     */
+    PitJobSplitter(
+            Subjects subjects,
+            List<PitTarget> targets,
+            Function<PitTarget, List<PitMutation>> tried,
+            BiConsumer<PitTarget, PitResults> results) {
         this.parts = targets.stream()
-                .flatMap(target -> split(target, countMutants(subjects, target)))
+                .flatMap(target -> split(target, countMutants(subjects, target), tried.apply(target)))
                 .toList();
         this.kit = subjects.kit();
         this.results = results;
@@ -47,7 +55,7 @@ final class PitJobSplitter {
         }
     }
 
-    private static Stream<Part> split(PitTarget target, int mutants) {
+    private static Stream<Part> split(PitTarget target, int mutants, List<PitMutation> tried) {
         int count = target.isReference() ? 1 + (mutants - 1) / PART_MUTANTS_MAX : 1;
         return IntStream.range(0, count)
                 .mapToObj(index -> new PitJob(
@@ -55,7 +63,8 @@ final class PitJobSplitter {
                         target.lab().id(),
                         target.sources().files(),
                         mutants * index / count,
-                        mutants * (index + 1) / count))
+                        mutants * (index + 1) / count,
+                        tried))
                 .map(job -> new Part(target, job));
     }
 

@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ public final class PitLookup {
     private final PitCache cache;
     private final List<PitFile> userFiles = new ArrayList<>();
     private final Optional<PitFile> mavenReport;
+    private final Map<Lab, Optional<PitMarking>> markings = new HashMap<>();
     private final Set<Path> writtenNow = new HashSet<>();
     private final Set<String> warnedMethods = new HashSet<>();
     private final Consumer<String> warnings;
@@ -105,8 +108,30 @@ public final class PitLookup {
                     .filter(target -> !isCurrent(target, checks))
                     .forEach(targets::add);
         }
-        new PitJobSplitter(new Subjects(kit), targets, cache::put).run(progress);
+        run(targets.stream().filter(target -> cache.find(target).isEmpty()).toList(), any -> List.of(), progress);
+        // A mutant that hangs ends its worker, and may then still be undecided.
+        while (targets.stream().anyMatch(target -> !isDecided(target))) {
+            run(targets.stream().filter(target -> !isDecided(target)).toList(), this::tried, progress);
+        }
+    }
+
+    private void run(List<PitTarget> targets, Function<PitTarget, List<PitMutation>> tried, Progress progress) {
+        new PitJobSplitter(new Subjects(kit), targets, tried, cache::put).run(progress);
         targets.stream().map(cache::file).forEach(writtenNow::add);
+    }
+
+    private List<PitMutation> tried(PitTarget target) {
+        return cache.find(target).orElseThrow().with(target.exclusions(kit));
+    }
+
+    private boolean isDecided(PitTarget target) {
+        return markingOf(target)
+                .map(marking -> tried(target).stream().allMatch(marking::isDecided))
+                .orElse(true);
+    }
+
+    private Optional<PitMarking> markingOf(PitTarget target) {
+        return markings.computeIfAbsent(target.lab(), PitMarking::of);
     }
 
     /** Whether {@link #updateReferences} has nothing to do for that lab. */
@@ -115,11 +140,17 @@ public final class PitLookup {
     }
 
     private boolean isCurrent(PitTarget target, CheckCatalogue checks) {
-        return cache.find(target).isPresent() || userFileResults(target, checks).isPresent();
+        return cache.find(target).isPresent() && isDecided(target)
+                || userFileResults(target, checks).isPresent();
+    }
+
+    private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
+        PitOutcome wholeLab = outcomeInWholeLab(target, checks);
+        return markingOf(target).map(wholeLab::under).orElse(wholeLab);
     }
 
     /** A file that the user names is the only source if it covers the target. Otherwise: the cache, then Maven. */
-    private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
+    private PitOutcome outcomeInWholeLab(PitTarget target, CheckCatalogue checks) {
         boolean hasUserFile = firstCovering(target, userFiles).isPresent();
         Optional<PitResults> cached = hasUserFile ? Optional.empty() : cache.find(target);
         if (cached.isPresent()) {
@@ -164,9 +195,10 @@ public final class PitLookup {
         return missing.isEmpty();
     }
 
-    private static Optional<PitFile> firstCovering(PitTarget target, List<PitFile> files) {
+    /** A file does not tell what a mutant costs under a course's marking. */
+    private Optional<PitFile> firstCovering(PitTarget target, List<PitFile> files) {
         return files.stream()
-                .filter(xml -> target.isReference() && PitXml.covers(xml, target.lab()))
+                .filter(xml -> target.isReference() && markingOf(target).isEmpty() && PitXml.covers(xml, target.lab()))
                 .findFirst();
     }
 

@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import gossipkit.grading.core.analysis.MutationAnalysis;
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.result.Outcome;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.pitest.mutationtest.DetectionStatus;
 import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
@@ -23,9 +23,10 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param description what it did, in PIT's words
  * @param status PIT's word for what came of it, such as {@code KILLED}
  * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
- * @param exclusion why no check noticed; empty if one did, or if that is open. Older caches have it under its alias
+ * @param exclusion why no check noticed; empty if one did, or if that is open.
  * @param witness how a survivor compares with its original; empty if the result is from a file
  * @param coveredBy the ids of the checks that reach a survivor; empty if none does, or if they are unknown
+ * @param outcomes of the checks that have run on it to their end, for the score under a marking
  */
 public record PitMutation(
         String file,
@@ -37,15 +38,19 @@ public record PitMutation(
         String description,
         String status,
         List<String> killedBy,
-        @JsonAlias("proof") Optional<Exclusion> exclusion,
+        Optional<Exclusion> exclusion,
         Optional<Witness> witness,
-        List<String> coveredBy)
+        List<String> coveredBy,
+        MutantFailures outcomes)
         implements MutatedLine.Mutant {
 
     static final String NO_COVERAGE = "NO_COVERAGE";
 
     /** The status of {@link UnchangedMutants}. */
     private static final String UNCHANGED = "UNCHANGED";
+
+    /** The status of a mutant that concerns only tasks that a course drops. */
+    static final String LEFT_OUT = MutantResult.Status.LEFT_OUT.name();
 
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
@@ -83,7 +88,8 @@ public record PitMutation(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                MutantFailures.NONE);
     }
 
     public PitMutation with(MutationAnalysis.Fate fate) {
@@ -100,12 +106,43 @@ public record PitMutation(
     }
 
     PitMutation withResultOf(PitMutation other) {
-        return with(other.status, other.killedBy, other.witness).reachedBy(other.coveredBy);
+        return with(other.status, other.killedBy, other.witness)
+                .reachedBy(other.coveredBy)
+                .plus(other.outcomes);
+    }
+
+    PitMutation plus(MutantFailures found) {
+        return new PitMutation(
+                file,
+                line,
+                source,
+                method,
+                mutator,
+                place,
+                description,
+                status,
+                killedBy,
+                exclusion,
+                witness,
+                coveredBy,
+                outcomes.plus(found));
     }
 
     PitMutation reachedBy(List<String> checks) {
         return new PitMutation(
-                file, line, source, method, mutator, place, description, status, killedBy, exclusion, witness, checks);
+                file,
+                line,
+                source,
+                method,
+                mutator,
+                place,
+                description,
+                status,
+                killedBy,
+                exclusion,
+                witness,
+                checks,
+                outcomes);
     }
 
     public PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
@@ -121,7 +158,8 @@ public record PitMutation(
                 killers,
                 exclusion,
                 evidence,
-                coveredBy);
+                coveredBy,
+                outcomes);
     }
 
     PitMutation asUnchanged() {
@@ -132,7 +170,15 @@ public record PitMutation(
         return status.equals(UNCHANGED);
     }
 
-    /** Whether no check noticed. */
+    public boolean isLeftOut() {
+        return status.equals(LEFT_OUT);
+    }
+
+    boolean isKilled() {
+        return !isUnchanged() && !isLeftOut() && DetectionStatus.valueOf(status).isDetected();
+    }
+
+    /** Whether no check noticed, or none that costs anything in the course. */
     public boolean survived() {
         return UNNOTICED.contains(status);
     }
@@ -154,7 +200,19 @@ public record PitMutation(
 
     PitMutation at(int number, Optional<Exclusion> found) {
         return new PitMutation(
-                file, line, source, method, mutator, number, description, status, killedBy, found, witness, coveredBy);
+                file,
+                line,
+                source,
+                method,
+                mutator,
+                number,
+                description,
+                status,
+                killedBy,
+                found,
+                witness,
+                coveredBy,
+                outcomes);
     }
 
     boolean isSameChange(PitMutation other) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param target what was mutated; empty if there are no results, or they are those of several classes
  * @param problems the problems in the target's file of exclusions
  * @param origins where the result of each mutant comes from
+ * @param wholeLab the score of the whole lab, if the results are those of a course's marking
  */
 public record PitOutcome(
         String name,
@@ -21,7 +22,8 @@ public record PitOutcome(
         boolean stale,
         Optional<PitTarget> target,
         List<ExclusionProblem> problems,
-        List<ResultOrigin> origins) {
+        List<ResultOrigin> origins,
+        Optional<Score> wholeLab) {
 
     static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, ResultOrigin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
@@ -33,11 +35,22 @@ public record PitOutcome(
                 false,
                 Optional.of(target),
                 problems,
-                Collections.nCopies(results.mutations().size(), origin));
+                Collections.nCopies(results.mutations().size(), origin),
+                Optional.empty());
+    }
+
+    /** The same under that marking. There is no score if it needs checks that have not run. */
+    PitOutcome under(PitMarking marking) {
+        if (results.isEmpty() || !mutations().allMatch(marking::isDecided)) {
+            return missing(name, stale || results.isPresent());
+        }
+        PitResults marked = new PitResults(mutations().map(marking::marked).toList());
+        return new PitOutcome(
+                name, Optional.of(marked), false, target, problems, origins, results.map(PitResults::score));
     }
 
     public static PitOutcome missing(String name, boolean stale) {
-        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of());
+        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of(), Optional.empty());
     }
 
     /** The results of several classes together, if each class has current results. */
@@ -48,7 +61,11 @@ public record PitOutcome(
         List<ResultOrigin> origins =
                 parts.stream().flatMap(part -> part.origins().stream()).toList();
         List<PitMutation> all = parts.stream().flatMap(PitOutcome::mutations).toList();
-        return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins);
+        Optional<Score> wholeLab = parts.stream()
+                .map(part -> part.wholeLab.orElse(part.results.orElseThrow().score()))
+                .reduce((one, other) -> new Score(one.killed() + other.killed(), one.of() + other.of()));
+        return new PitOutcome(
+                name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins, wholeLab);
     }
 
     public Stream<PitMutation> mutations() {
@@ -63,9 +80,15 @@ public record PitOutcome(
                 .toList();
     }
 
+    /** What stands beside the score. There must be results. */
+    public String breakdown() {
+        PitResults found = results.orElseThrow();
+        return wholeLab.flatMap(found.score()::besides).map(note -> note + "; ").orElse("") + found.breakdown();
+    }
+
     /** The scores with and without excluded mutants, or why there are none. */
     public String text() {
-        return results.map(found -> found.score() + " killed (" + found.breakdown() + ")")
+        return results.map(found -> found.score() + " killed (" + breakdown() + ")")
                 .orElse(stale ? "stale" : "not run");
     }
 }

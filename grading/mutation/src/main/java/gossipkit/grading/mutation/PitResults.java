@@ -25,10 +25,17 @@ public record PitResults(List<PitMutation> mutations) {
      * @param mutations those of one line in the order of their instructions
      */
     static PitResults of(List<PitMutation> mutations, EquivalentMutations exclusions) {
-        return new PitResults(numbered(mutations).stream()
-                .filter(mutation -> !mutation.isUnchanged())
+        return new PitResults(new PitResults(mutations)
+                .with(exclusions).stream()
+                        .filter(mutation -> !mutation.isUnchanged())
+                        .toList());
+    }
+
+    /** All mutants, each with its exclusion. */
+    List<PitMutation> with(EquivalentMutations exclusions) {
+        return numbered(mutations).stream()
                 .map(mutation -> mutation.at(mutation.place(), exclusions.find(mutation)))
-                .toList());
+                .toList();
     }
 
     /** Unchanged mutants get a number too, so that an exclusion's number names the same mutant as in PIT's results. */
@@ -85,15 +92,15 @@ public record PitResults(List<PitMutation> mutations) {
 
     /** Killed out of all. */
     public Score score() {
-        return new Score(mutations.size() - survivors().size(), mutations.size());
+        int killed = (int) mutations.stream().filter(PitMutation::isKilled).count();
+        return new Score(killed, killed + survivors().size());
     }
 
     /** The score that {@code --min-score} judges and the history keeps. */
     public Score scoreWithoutExcluded() {
-        long counted = mutations.stream()
-                .filter(mutation -> !mutation.leavesDenominator())
-                .count();
-        return new Score(score().killed(), (int) counted);
+        long excluded =
+                survivors().stream().filter(PitMutation::leavesDenominator).count();
+        return new Score(score().killed(), score().of() - (int) excluded);
     }
 
     /** What stands beside the score: the survivors by kind, and the score without the excluded ones. */

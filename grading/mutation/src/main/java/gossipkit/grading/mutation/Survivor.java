@@ -60,9 +60,16 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return suggested.isPresent() ? "The smallest test that was found for it" : "The run on the mutant";
     }
 
+    /** Whether it fails a check, but keeps its points and the pass in the course. */
+    public boolean isNoticed() {
+        return !mutation.killedBy().isEmpty();
+    }
+
     /** One sentence on whether the mutant was seen to behave differently from its original. */
     public String evidence() {
-        if (killer().isPresent()) {
+        if (isNoticed()) {
+            return "It fails " + String.join(", ", mutation.killedBy()) + ", at no cost in this course.";
+        } else if (killer().isPresent()) {
             return "It answers a generated test differently.";
         } else if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
             return "No run of the checks reaches this code.";

@@ -55,6 +55,7 @@ class ClassicMutantsTest {
         return new MutantResult(
                 new KnownMutant(Swim.LAB, "loud", "", rule, origin, "fanout_limit", "", ""),
                 killers.length == 0 ? MutantResult.Status.SURVIVED : MutantResult.Status.KILLED,
+                Optional.empty(),
                 Points.ZERO,
                 Optional.empty(),
                 Map.of(),

@@ -68,7 +68,9 @@ class FailureRecordsOfKitTest {
                 .toList();
         assumeFalse(current.isEmpty(), "the record is stale: run " + command(lab));
 
-        assertThat(current).allSatisfy(mutant -> assertKilledAsDeclared(mutant, record.get(mutant)));
+        assertThat(current)
+                .allSatisfy(mutant ->
+                        assertKilledAsDeclared(mutant, record.find(mutant).orElseThrow()));
     }
 
     /** The hash of a record does not cover the grader. */
@@ -99,7 +101,7 @@ class FailureRecordsOfKitTest {
         assumeTrue(Files.exists(file));
         grader = kit.grader(lab);
         run = new MutantRun(kit.subjects(), grader, FailureRecord.SEED, 1);
-        record = FailureRecord.committed(file, run);
+        record = new FailureRecord(file, run);
         mutants = KnownMutants.of(lab, kit.mutants().get());
         if (lab.marking() == Marking.PAGE) {
             mutants = KnownMutants.ofBase(mutants);

@@ -85,7 +85,7 @@ class IncrementalMatrixTest {
 
     @BeforeEach
     void recordTwoKillers() {
-        FailureRecord.committed(new KitFolder(root).failures(Swim.LAB), run(Strong.class, Costly.class))
+        new FailureRecord(new KitFolder(root).failures(Swim.LAB), run(Strong.class, Costly.class))
                 .update(mutants, Progress.NONE);
         RAN.clear();
     }

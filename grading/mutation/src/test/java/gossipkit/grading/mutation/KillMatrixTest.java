@@ -36,11 +36,13 @@ class KillMatrixTest {
             List.of(new MutantResult(
                     MUTANT,
                     Status.KILLED,
+                    Optional.empty(),
                     new Points(893),
                     Optional.empty(),
                     Map.of(Swim.item("leave"), new Points(7), Swim.item("ping_ack"), Points.of(10)),
                     List.of("ping_ack.ping-is-answered-with-an-ack"),
-                    Optional.empty())));
+                    Optional.empty())),
+            Optional.empty());
 
     @Test
     void theTextHasThePointsInTheItemsColumns() {
@@ -51,7 +53,8 @@ class KillMatrixTest {
 
     @Test
     void aMutantOfTheBonusHasItsPointsInColumnsOfItsOwn() {
-        KillMatrix matrix = new KillMatrix(1, 1, MATRIX.reference(), List.of(bonus(Swim.item("anti_entropy"))));
+        KillMatrix matrix =
+                new KillMatrix(1, 1, MATRIX.reference(), List.of(bonus(Swim.item("anti_entropy"))), Optional.empty());
 
         assertThat(MatrixText.of(matrix, Paint.PLAIN))
                 .contains("     9    10    B1    B2    B3    B4\n")
@@ -63,7 +66,8 @@ class KillMatrixTest {
 
     @Test
     void mutantsWhoseFirstFailureNamesAnotherRuleAreCountedAndListed() {
-        KillMatrix matrix = new KillMatrix(1, 1, MATRIX.reference(), List.of(naming("P3"), naming("M1"), naming(null)));
+        KillMatrix matrix = new KillMatrix(
+                1, 1, MATRIX.reference(), List.of(naming("P3"), naming("M1"), naming(null)), Optional.empty());
 
         assertThat(MatrixText.of(matrix, Paint.PLAIN)).contains("""
                   first failure names the mutant's rule: 1 / 3 = 33.3 % (guarantees are not run)
@@ -75,7 +79,14 @@ class KillMatrixTest {
     private static MutantResult naming(String rule) {
         FirstFailure first = new FirstFailure("leave", Optional.ofNullable(rule), false);
         return new MutantResult(
-                MUTANT, Status.KILLED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.of(first));
+                MUTANT,
+                Status.KILLED,
+                Optional.empty(),
+                Points.ZERO,
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                Optional.of(first));
     }
 
     @Test
@@ -96,6 +107,7 @@ class KillMatrixTest {
         return new MutantResult(
                 new KnownMutant(Swim.LAB, "deaf", "asks nobody", "A1", "kit", "anti_entropy", "", ""),
                 Status.KILLED,
+                Optional.empty(),
                 Points.of(100),
                 Optional.of(new Points(875)),
                 Map.of(lost, new Points(125)),

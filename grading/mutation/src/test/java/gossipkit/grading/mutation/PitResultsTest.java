@@ -129,7 +129,8 @@ class PitResultsTest {
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of()))
+                        List.of(),
+                        MutantFailures.NONE))
                 .toList();
 
         assertThat(PitResults.of(all, SmallReport.exclusions("Till.add | * | *", "    A demo."))

@@ -55,7 +55,8 @@ public final class SmallReport {
                 false,
                 Optional.of(target(false, name)),
                 List.of(),
-                List.of(ResultOrigin.NOW));
+                List.of(ResultOrigin.NOW),
+                Optional.empty());
     }
 
     private static PitTarget target(boolean isReference, String name) {
@@ -76,6 +77,7 @@ public final class SmallReport {
                 new KnownMutant(
                         Swim.LAB, "mute", "says nothing", "P3", "sheet", "ping_ack", "\"Who asks?\"", "Others do."),
                 killers.isEmpty() ? Status.SURVIVED : Status.KILLED,
+                Optional.empty(),
                 new Points(893),
                 Optional.empty(),
                 Map.of(Swim.item("ping_ack"), Points.of(10)),
@@ -85,19 +87,19 @@ public final class SmallReport {
                 new KnownMutant(
                         Swim.LAB, "two", "<b>counts</b> & twice", "P2", "kit", "ping_ack", "<script>x</script>", "no"),
                 other,
+                Optional.empty(),
                 Points.of(100),
                 Optional.empty(),
                 Map.of(),
                 other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of(),
                 Optional.empty());
-        KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second));
+        KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second), Optional.empty());
         return new InstructorReport(
                 matrix,
                 Map.of(
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
                 List.of(new ExplainedMutant(second, new MutantVerdict(Optional.empty(), Optional.empty()))),
-                Optional.empty(),
                 new ReportProvenance(
                         List.of(ResultOrigin.RECORD, ResultOrigin.NOW),
                         List.of(ResultOrigin.NOW),
@@ -130,7 +132,8 @@ public final class SmallReport {
                 List.of(killers),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                MutantFailures.NONE);
     }
 
     private static PitOutcome pit() {

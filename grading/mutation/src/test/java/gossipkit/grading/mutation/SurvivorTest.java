@@ -89,7 +89,8 @@ class SurvivorTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of(SmallReport.SILENCE));
+                List.of(SmallReport.SILENCE),
+                MutantFailures.NONE);
         PitResults results = new PitResults(List.of(certain, SmallReport.mutation("MathMutator", "SURVIVED")));
         InstructorReport report =
                 SmallReport.report().with(new PitFindings(SmallReport.ofReference(results), List.of()));

@@ -89,7 +89,8 @@ final class WeakLab {
                         false,
                         Optional.of(new PitTarget(false, sources(code), folder)),
                         List.of(),
-                        List.of()))
+                        List.of(),
+                        Optional.empty()))
                 .toList();
         return SuggestedTests.search(
                 checks, new PitFindings(pit.reference(), correct), new ComparedSubmissions(cohort, 0), 1, step -> {});

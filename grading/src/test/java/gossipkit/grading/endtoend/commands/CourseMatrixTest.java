@@ -48,7 +48,7 @@ class CourseMatrixTest {
     }
 
     @Test
-    void aMutantThatOnlyDroppedChecksKillIsNamed() throws Exception {
+    void aMutantThatOnlyDroppedChecksKillSurvives() throws Exception {
         KitRun.of("course", "new", folder.resolve("course")).ending(0);
         OutputFolder.writeFile(folder.resolve("course/course.yaml"), """
                 labs:
@@ -56,7 +56,7 @@ class CourseMatrixTest {
                     dropChecks: [compare.null-is-refused, delete.any-careless-caller]
                 """);
 
-        assertThat(kit("report")).contains("killed only by checks that the course drops: ");
+        assertThat(kit("report")).contains("in this course's marking; the whole lab: ", "SURVIVED: first-null-wins");
     }
 
     @Test
@@ -65,11 +65,11 @@ class CourseMatrixTest {
         OutputFolder.writeFile(
                 folder.resolve("course/course.yaml"), "labs: {versions: {rules: false, maxIfNotPassed: 41}}");
 
-        assertThat(kit("report")).contains("lose points in this course", "not passed, final mark 41.0");
+        assertThat(kit("report")).contains("in this course's marking", "not passed, final mark 41.0");
         for (String page : List.of("report.html", "report.md")) {
             assertThat(folder.resolve("report").resolve(page))
                     .content()
-                    .contains("keep full points", "first-null-wins", "guarantees were not run", "final mark 41.0");
+                    .contains("the whole lab: ", "first-null-wins", "final mark 41.0");
         }
     }
 

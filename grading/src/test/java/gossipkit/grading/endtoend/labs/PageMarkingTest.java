@@ -214,13 +214,13 @@ class PageMarkingTest {
         Equipment kit = Equipment.ofKit();
         Lab lab = Labs.wholeInMarkingOf(BY_PAGE);
         MutantRun run = new MutantRun(kit.subjects(), kit.outcomes(lab), FailureRecord.SEED, 1);
-        FailureRecord record = FailureRecord.committed(kit.kit().failures(lab), run);
+        FailureRecord record = new FailureRecord(kit.kit().failures(lab), run);
         List<KnownMutant> mutants =
                 KnownMutants.ofBase(KnownMutants.of(lab, kit.mutants().get()));
         assumeTrue(record.missing(mutants).isEmpty(), "the record is stale: run grading/kit mutants --record");
 
         assertThat(mutants)
-                .filteredOn(mutant -> record.failed(mutant).stream().allMatch(lab::onlySeeksSymptom))
+                .filteredOn(mutant -> record.find(mutant).orElseThrow().failed().stream().allMatch(lab::onlySeeksSymptom))
                 .map(KnownMutant::id)
                 .containsExactlyInAnyOrderElementsOf(MUTANTS_THAT_KEEP_THE_PAGE);
     }

@@ -8,16 +8,13 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.submission.Archives;
-import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -26,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The manual's workflow for a course's repository. Each job gets a new checkout, and the files that were cached. */
+/** The manual's workflow for a course's repository. Each job gets a new checkout, and may have an empty cache. */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 class MutationWorkflowTest {
 
     private static final String LAB = "course/labs/bank/";
-    private static final String HISTORY = "report/bank/history.json";
+    private static final String BASELINE = "mutation-baseline.json";
 
     @TempDir
     private Path runner;
@@ -45,27 +42,43 @@ class MutationWorkflowTest {
                 .valueToTree(new Load(LoadSettings.builder().build())
                         .loadFromString(manual.split("```yaml")[1].split("```")[0]));
 
-        Path first = checkOut("first", "assert Fee.of(100) == 0; assert Fee.of(99) == 3;");
-        assertThat(run(workflow, first, 0)).contains("no earlier report").doesNotContain("::warning");
+        String strong = "assert Fee.of(100) == 0;";
+        Path first = checkOut("first", strong, 1);
+        assertThat(run(workflow, first, 1, "first"))
+                .contains("\n::error ", "there is no baseline", "copy its " + BASELINE);
+        String baseline = Files.readString(first.resolve("report/" + BASELINE));
 
-        Path second = checkOut("second", "assert Fee.of(500) == 0; assert Fee.of(99) == 3;");
-        restoreCache(workflow, first, second);
-        assertThat(run(workflow, second, 1))
-                .contains(
-                        "--max-drop is exceeded",
+        Path same = checkOut("same", strong, 1);
+        Files.writeString(same.resolve("course/" + BASELINE), baseline);
+        assertThat(run(workflow, same, 0, "empty")).contains("is not exceeded").doesNotContain("::");
+
+        Path weightless = checkOut("weightless", strong, 0);
+        Files.writeString(weightless.resolve("course/" + BASELINE), baseline);
+        assertThat(run(workflow, weightless, 1, "first"))
+                .contains("new survivor: Fee.of | ConditionalsBoundaryMutator", "the whole lab: ")
+                .contains("PIT's mutants of the reference: from the cache, not run now");
+
+        Path second = checkOut("second", "assert Fee.of(500) == 0;", 1);
+        Files.writeString(second.resolve("course/" + BASELINE), baseline);
+        assertThat(run(workflow, second, 1, "empty"))
+                .containsOnlyOnce(
                         "\n::warning file=" + LAB + "project/src/money/Fee.java,line=4,title=bank%3A new survivor::");
         assertThat(second.resolve("summary.md"))
                 .content()
+                .startsWith("**Failed: --max-drop")
                 .contains("Fee.java:4, `if (balance % 1000 < 100) {` becomes `if (balance % 1000 <= 100) {`");
-        assertThat(second.resolve(HISTORY)).hasSameTextualContentAs(first.resolve(HISTORY));
+        assertThat(second.resolve("course/" + BASELINE)).hasContent(baseline);
         assertThat(second.resolve("report/annotations.txt")).content().contains("balance %25 1000");
         assertThat(second.resolve("report/bank/badge.svg"))
                 .content()
                 .contains(" %<")
                 .doesNotContain("100.0");
+
+        Files.writeString(second.resolve("course/" + BASELINE), "<<<<<<< HEAD\n" + baseline);
+        assertThat(run(workflow, second, 2, "empty")).contains("is not a baseline");
     }
 
-    private Path checkOut(String name, String assertions) throws Exception {
+    private Path checkOut(String name, String assertion, int weight) throws Exception {
         Path root = runner.resolve(name);
         Map.of(
                         ".git/HEAD",
@@ -81,8 +94,8 @@ class MutationWorkflowTest {
                           class: Fee
                           imported: {files: {learner: [src], tests: [FeeTest.java]}}
                           items:
-                            fee: {class: money.FeeTest, category: Core, points: 100}
-                        """,
+                            fee: {class: money.FeeTest, category: Core, points: 100, weights: {free: %d, fee: 1}}
+                        """.formatted(weight),
                         LAB + "project/src/money/Fee.java",
                         """
                         package money;
@@ -96,8 +109,8 @@ class MutationWorkflowTest {
                         }
                         """,
                         LAB + "project/FeeTest.java",
-                        "package money; class FeeTest { @org.junit.jupiter.api.Test void fee() { " + assertions
-                                + " } }")
+                        "package money; import org.junit.jupiter.api.Test; class FeeTest { @Test void free() { "
+                                + assertion + " } @Test void fee() { assert Fee.of(99) == 3; } }")
                 .forEach((file, text) -> OutputFolder.writeFile(root.resolve(file), text));
         // This kit stands in for the launcher of the release.
         String launcher = KitProcess.command(List.of(), List.of()).stream()
@@ -109,25 +122,15 @@ class MutationWorkflowTest {
         return root;
     }
 
-    private static void restoreCache(JsonNode workflow, Path from, Path to) throws Exception {
-        PathMatcher cached = from.getFileSystem()
-                .getPathMatcher(
-                        workflow.findValue("path").asText().lines().collect(Collectors.joining(",", "glob:{", "}")));
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.map(from::relativize).filter(cached::matches).toList()) {
-                OutputFolder.writeFile(to.resolve(file), Files.readString(from.resolve(file)));
-            }
-        }
-    }
-
-    private static String run(JsonNode workflow, Path root, int exitCode) throws Exception {
+    private String run(JsonNode workflow, Path root, int exitCode, String cache) throws Exception {
         Script job = Script.run(
                 root,
                 List.of("bash", "-ec", workflow.findValue("run").asText()),
                 Map.of(
-                        "GITHUB_EVENT_NAME", "push",
-                        "GITHUB_STEP_SUMMARY", "summary.md",
-                        "XDG_CACHE_HOME", WorkingFolder.CACHE.toString()));
+                        "GITHUB_STEP_SUMMARY",
+                        "summary.md",
+                        "XDG_CACHE_HOME",
+                        runner.resolve("cache-" + cache).toString()));
         String log = String.join("\n", job.lines());
         assertThat(job.status()).as(log).isEqualTo(exitCode);
         return log;

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -16,6 +17,10 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** The parsed {@code mutations.xml}, with PIT's result for each mutation. The order depends on PIT's threads. */
 public record PitFile(List<Entry> entries, FileTime written) {
+
+    /** The statuses of a mutant that PIT has tried: those that it counts as detected, and the two of a survivor. */
+    public static final Set<String> RESULTS = Set.of(
+            "KILLED", "TIMED_OUT", "NON_VIABLE", "MEMORY_ERROR", "RUN_ERROR", "EQUIVALENT", "SURVIVED", "NO_COVERAGE");
 
     public record Entry(Element element) {
 
@@ -46,8 +51,20 @@ public record PitFile(List<Entry> entries, FileTime written) {
         }
     }
 
-    /** @throws UsageError if there is no such file, or PIT has not written it to the end */
+    /** @throws UsageError if there is no such file, or PIT has not written it to the end, or has not tried a mutant */
     public static PitFile read(Path file) {
+        PitFile parsed = parse(file);
+        long untried = parsed.entries.stream()
+                .filter(entry -> !RESULTS.contains(entry.status()))
+                .count();
+        if (untried > 0) {
+            throw new UsageError(file + " has no score, since PIT has not tried " + untried + " of its "
+                    + parsed.entries.size() + " mutants, as after a dry run: make it with mvn -Pmutation verify");
+        }
+        return parsed;
+    }
+
+    private static PitFile parse(Path file) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);

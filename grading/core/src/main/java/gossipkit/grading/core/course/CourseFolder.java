@@ -19,6 +19,9 @@ public record CourseFolder(Path root) {
 
     public static final String SETTINGS = "course.yaml";
 
+    /** The mutation scores that {@code report --max-drop} compares with. */
+    public static final String BASELINE = "mutation-baseline.json";
+
     /** The prefix for the class of a hidden check whose name an imported lab already uses. */
     public static final String NAMESAKE = "Hidden_";
 

@@ -14,7 +14,7 @@ import javax.lang.model.SourceVersion;
 public final class CourseLayout {
 
     private static final List<String> TOP_LEVEL_NAMES =
-            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs");
+            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs", CourseFolder.BASELINE);
 
     /** Folder and package names that the kit uses itself, so no lab may have them. */
     public static final List<String> SHARED = List.of(

@@ -84,6 +84,13 @@ public final class Fingerprint {
                 .hex();
     }
 
+    /** A hash of all that decides the outcome of a check. It omits the points and weights, which only value it. */
+    public static String ofOutcomes(Lab lab) {
+        return sourceHash(lab, /* keySuffix= */ "", /* withHiddenOfCourse= */ true)
+                + lab.java().suffix()
+                + hash(Labs.card(lab.id()), PROSE, MARKING);
+    }
+
     /** A hash of {@link #ofSuite(String, boolean)} for all labs. A batch and its queue's workers must agree on it. */
     public static String ofSuite() {
         Sha256 hash = new Sha256();

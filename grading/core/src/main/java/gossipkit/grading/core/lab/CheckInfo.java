@@ -47,7 +47,7 @@ public record CheckInfo(
         List<Class<?>> nested) {
 
     /** The task's id, with which the id of a check begins. */
-    static String taskOf(String checkId) {
+    public static String taskOf(String checkId) {
         return checkId.split("\\.", 2)[0];
     }
 

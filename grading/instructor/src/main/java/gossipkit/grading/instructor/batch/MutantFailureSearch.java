@@ -12,6 +12,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.cohort.Likeness;
 import gossipkit.grading.mutation.FailureRecord;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.OutcomeStore;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public final class MutantFailureSearch {
     private final CheckCatalogue catalogue;
     private final FailureRecord committedRecord;
     private final Seed seed;
-    private final FailureRecord batchRecord;
+    private final OutcomeStore batchRecord;
     private final Map<KnownMutant, List<String>> failedChecks = new HashMap<>();
 
     /**
@@ -48,9 +49,9 @@ public final class MutantFailureSearch {
     public MutantFailureSearch(List<KnownMutant> mutants, MutantRun run, Path recordFile, Seed seed, Path cache) {
         this.mutants = mutants;
         this.catalogue = run.catalogue();
-        this.committedRecord = FailureRecord.committed(recordFile, run);
+        this.committedRecord = new FailureRecord(recordFile, run);
         this.seed = seed;
-        this.batchRecord = FailureRecord.kept(cache.resolve("mutants-" + seed + ".txt"), run, seed.value());
+        this.batchRecord = new OutcomeStore(cache.resolve("mutants-" + seed + ".txt"), run, seed.value());
     }
 
     /**
@@ -72,7 +73,8 @@ public final class MutantFailureSearch {
         List<CheckInfo> courseChecks = allChecks().stream()
                 .filter(check -> !FailureRecord.covers(check))
                 .toList();
-        recorded.forEach(mutant -> failedChecks.put(mutant, committedRecord.failed(mutant)));
+        recorded.forEach(mutant -> failedChecks.put(
+                mutant, committedRecord.find(mutant).orElseThrow().failed()));
         List<KnownMutant> toComplete = List.of();
         if (!courseChecks.isEmpty()) {
             failedChecks
@@ -89,7 +91,7 @@ public final class MutantFailureSearch {
             progress.ended(++done, total);
         }
         for (KnownMutant mutant : mutantsToGrade) {
-            failedChecks.put(mutant, batchRecord.failed(mutant));
+            failedChecks.put(mutant, batchRecord.failed(mutant, catalogue.base()));
             progress.ended(++done, total);
         }
         failedChecks.replaceAll((mutant, ids) ->
@@ -117,7 +119,9 @@ public final class MutantFailureSearch {
     }
 
     private void announceGrading(List<KnownMutant> mutantsToGrade, Consumer<String> notices) {
-        int count = batchRecord.missing(mutantsToGrade).size();
+        long count = mutantsToGrade.stream()
+                .filter(mutant -> !batchRecord.has(mutant, catalogue.base()))
+                .count();
         if (count > 0) {
             notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with"
                     + (ActiveCourse.folder().isPresent()

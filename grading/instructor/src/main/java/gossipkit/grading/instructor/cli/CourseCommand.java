@@ -11,6 +11,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.FreeTests;
 import gossipkit.grading.instructor.authoring.CourseSummary;
@@ -18,9 +19,15 @@ import gossipkit.grading.instructor.authoring.NewCourse;
 import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.review.TestsOnlyReview;
+import gossipkit.grading.mutation.CourseMarking;
+import gossipkit.grading.mutation.IncrementalMatrix;
+import gossipkit.grading.mutation.MarkedMatrix;
+import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.Score;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -89,17 +96,32 @@ final class CourseCommand extends Subcommand {
 
     /** Only where a record or the cache has the mutants' failures: grading them all would take minutes. */
     private void showCost(Lab lab) {
-        new InstructorOptions.Seeds()
-                .markingOf(equipment, lab)
-                .flatMap(marking -> marking.knownCost(
-                        KnownMutants.of(lab, equipment.mutants().get())))
-                .ifPresent(cost -> {
-                    terminal.println("  " + cost.summary());
-                    if (cost.missesMost()) {
-                        terminal.notice("warning: " + lab + ": most written mutants keep full points. "
-                                + KitCommand.of("report", "--lab", lab, "--out", "report") + " lists them");
-                    }
-                });
+        List<KnownMutant> written = KnownMutants.ofBase(
+                        KnownMutants.of(lab, equipment.mutants().get()))
+                .stream()
+                .filter(mutant -> !mutant.isGenerated())
+                .toList();
+        Function<Lab, MutantRun> runs = one -> new InstructorOptions.Seeds().explainedRun(equipment, one);
+        CourseMarking.of(Labs.of(lab.id()))
+                .filter(any -> !written.isEmpty())
+                .map(marking -> new MarkedMatrix(
+                        marking,
+                        new IncrementalMatrix(equipment.kit(), runs.apply(Labs.whole(lab.id())), written),
+                        written,
+                        runs))
+                .flatMap(MarkedMatrix::losingPoints)
+                .ifPresent(score -> showCost(lab, score));
+    }
+
+    private void showCost(Lab lab, Score losing) {
+        int kept = losing.of() - losing.killed();
+        terminal.println("  " + losing.killed() + " of " + losing.of() + " written mutants"
+                + (lab.bonus().isPresent() ? " outside the bonus" : "") + " lose points in this course"
+                + (kept == 0 ? "" : ", and " + kept + (kept == 1 ? " keeps" : " keep") + " full points"));
+        if (kept > losing.killed()) {
+            terminal.notice("warning: " + lab + ": most written mutants keep full points. "
+                    + KitCommand.of("report", "--lab", lab, "--out", "report") + " lists them");
+        }
     }
 
     private static List<String> describe(CourseFolder course, Lab lab) {

@@ -3,10 +3,8 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.mutation.MutantRun;
-import gossipkit.grading.mutation.report.CourseMarking;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -41,13 +39,6 @@ final class InstructorOptions {
         /** Runs mutants with them. */
         MutantRun run(Equipment equipment, Lab lab) {
             return new MutantRun(equipment.subjects(), equipment.outcomes(lab), seed, seeds);
-        }
-
-        /** The course's marking of that lab, for these seeds; empty if it is that of lab.yaml. */
-        Optional<CourseMarking> markingOf(Equipment equipment, Lab lab) {
-            return Optional.of(Labs.of(lab.id()))
-                    .filter(CourseMarking::isChanged)
-                    .map(inCourse -> new CourseMarking(equipment.kit(), inCourse, one -> explainedRun(equipment, one)));
         }
 
         /** The same with whole reports, as a learner gets them. This takes longer. */

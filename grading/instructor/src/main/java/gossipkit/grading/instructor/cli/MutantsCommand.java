@@ -146,8 +146,7 @@ final class MutantsCommand extends Subcommand {
         Path file = equipment.kit().failures(one);
         int graded;
         try (ProgressLine progress = terminal.progress("mutants of " + one)) {
-            graded = FailureRecord.committed(file, seeds.explainedRun(equipment, one))
-                    .update(mutants, progress);
+            graded = new FailureRecord(file, seeds.explainedRun(equipment, one)).update(mutants, progress);
         }
         terminal.println("mutants/failures/" + file.getFileName() + ": " + (mutants.size() - graded) + " unchanged, "
                 + graded + " graded");

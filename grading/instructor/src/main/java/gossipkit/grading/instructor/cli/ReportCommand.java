@@ -4,6 +4,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -12,6 +13,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.instructor.review.LabStandard;
+import gossipkit.grading.mutation.CourseMarking;
 import gossipkit.grading.mutation.ExclusionProblem;
 import gossipkit.grading.mutation.PitLookup;
 import gossipkit.grading.mutation.PitTarget;
@@ -91,8 +93,11 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--max-drop",
             paramLabel = "P",
-            description = "End with exit code 1 if a score is more than P percentage points below its last value in"
-                    + " --out, or is now stale or missing. Such a run does not enter the history.")
+            description =
+                    "End with exit code 1 if a score is more than P percentage points below its baseline, has none,"
+                            + " or is now stale or missing. The baseline is the course's " + CourseFolder.BASELINE
+                            + ", or else"
+                            + " the last report in --out.")
     private BigDecimal maxDrop;
 
     @Mixin
@@ -134,25 +139,38 @@ final class ReportCommand extends Subcommand {
             show(report, folder, stages);
             reports.add(suggest.isGiven() && report.matrix().hasScore() ? withSuggestions(report, cohort) : report);
         }
-        drop.ifPresent(limit -> reports.forEach(report -> limit.compare(report, folder)));
-        boolean dropped = drop.filter(MaximumDrop::isExceeded).isPresent();
-        folder.writeAnnotations(reports, SourceRepository.find(kit));
+        List<String> drops = drop.stream()
+                .flatMap(limit -> reports.stream().flatMap(report -> limit.failures(report, folder).stream()))
+                .toList();
+        List<String> shortfalls = minimum.stream()
+                .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
+                .toList();
+        boolean dropped = !drops.isEmpty();
+        List<String> failedGuards = new ArrayList<>();
+        if (!shortfalls.isEmpty()) {
+            failedGuards.add("--min-score is not reached:\n  " + String.join("\n  ", shortfalls));
+        }
+        if (dropped) {
+            failedGuards.add("--max-drop is exceeded, or lacks a baseline:\n  " + String.join("\n  ", drops) + "\n"
+                    + MaximumDrop.remedy());
+        }
+        folder.writeForJob(reports, failedGuards, SourceRepository.find(kit));
         if (dropped) {
             folder.writeWithoutHistory(reports);
         } else {
             folder.write(reports);
         }
-        List<String> shortfalls = minimum.stream()
-                .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
-                .toList();
         showEnd(reports, shortfalls);
-        drop.ifPresent(limit -> limit.lines().forEach(terminal::println));
+        if (drop.isPresent() && !dropped) {
+            terminal.println("--max-drop is not exceeded.");
+        }
+        failedGuards.forEach(terminal::println);
         boolean refuted = reports.stream()
                 .flatMap(report -> report.pit().problems().stream())
                 .anyMatch(ExclusionProblem::isError);
         boolean faulty =
                 reports.stream().anyMatch(report -> !report.matrix().errors().isEmpty());
-        return shortfalls.isEmpty() && !dropped && !refuted && !faulty ? ExitStatus.OK : ExitStatus.BELOW;
+        return failedGuards.isEmpty() && !refuted && !faulty ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private List<Lab> labs() {
@@ -169,7 +187,8 @@ final class ReportCommand extends Subcommand {
                 PitTarget.reference(lab, kit).sources(),
                 KnownMutants.of(lab, mutants),
                 seeds.explainedRun(equipment, lab));
-        seeds.markingOf(equipment, lab).ifPresent(analysis::add);
+        CourseMarking.of(Labs.of(lab.id()))
+                .ifPresent(marking -> analysis.add(marking, one -> seeds.explainedRun(equipment, one)));
         return analysis;
     }
 
@@ -204,8 +223,6 @@ final class ReportCommand extends Subcommand {
         }
         Stream.of(
                         folder.describe(new WrittenScore(report.matrix())),
-                        report.cost().map(cost -> List.of(cost.summary())).orElse(List.of()),
-                        killedByDroppedChecks(report),
                         report.pit().referenceLines(),
                         report.pit().variantLines(),
                         changes(report))
@@ -221,17 +238,6 @@ final class ReportCommand extends Subcommand {
         Reruns.onTerminal(report, out)
                 .forEach(rerun -> terminal.println("  " + rerun.purpose() + ": " + rerun.command()));
         terminal.println("");
-    }
-
-    /** The score describes the whole lab, but these bugs cost the course's learners nothing. */
-    private static List<String> killedByDroppedChecks(InstructorReport report) {
-        List<String> dropped =
-                Labs.settings().applyTo(Labs.whole(report.lab().id())).terms().droppedChecks();
-        List<String> ids = report.matrix().mutants().stream()
-                .filter(result -> !result.killedBy().isEmpty() && dropped.containsAll(result.killedBy()))
-                .map(result -> result.mutant().id())
-                .toList();
-        return ids.isEmpty() ? ids : List.of("killed only by checks that the course drops: " + String.join(", ", ids));
     }
 
     private static List<String> changes(InstructorReport report) {
@@ -265,8 +271,9 @@ final class ReportCommand extends Subcommand {
                             .forEach(file -> terminal.println("tests to review: " + folder.resolve(file))));
         }
         if (minScore != null) {
-            terminal.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
-            shortfalls.forEach(reason -> terminal.println("  " + reason));
+            if (shortfalls.isEmpty()) {
+                terminal.println("--min-score is reached.");
+            }
             if (reports.stream().anyMatch(report -> !report.pit().unmutated().isEmpty())) {
                 terminal.println("The score says nothing about the methods that are listed above with \"no mutant\".");
             }

@@ -100,7 +100,7 @@ public final class ReferenceGuard {
         Grader grader = new Grader(CheckCatalogue.of(whole), SuiteSettings.outcomesOnly());
         MutantRun run = new MutantRun(equipment.subjects(), grader, FailureRecord.SEED, 1);
         try {
-            FailureRecord record = FailureRecord.committed(equipment.kit().failures(whole), run);
+            FailureRecord record = new FailureRecord(equipment.kit().failures(whole), run);
             return KnownMutants.of(lab, equipment.subjects().mutants().list()).stream()
                     .filter(mutant -> mutant.bonus() || whole.bonus().isEmpty())
                     .noneMatch(mutant -> record.find(mutant).isPresent());

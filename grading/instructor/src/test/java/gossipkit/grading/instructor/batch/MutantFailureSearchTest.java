@@ -230,7 +230,7 @@ class MutantFailureSearchTest {
     }
 
     private FailureRecord committed() {
-        return FailureRecord.committed(file(), run());
+        return new FailureRecord(file(), run());
     }
 
     private MutantRun run() {

@@ -6,6 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
@@ -55,8 +56,8 @@ class EditedKitTest {
         subjects = new Subjects(new KitFolder(root));
         mutant = KnownMutants.of(LAB, subjects.mutants().list()).get(0);
         Grader grader = new Grader(CheckCatalogue.of(LAB), SuiteSettings.outcomesOnly());
-        FailureRecord.committed(root.resolve(RECORD), new MutantRun(subjects, grader, FailureRecord.SEED, 1))
-                .get(mutant);
+        new FailureRecord(root.resolve(RECORD), new MutantRun(subjects, grader, FailureRecord.SEED, 1))
+                .update(List.of(mutant), Progress.NONE);
     }
 
     @Test

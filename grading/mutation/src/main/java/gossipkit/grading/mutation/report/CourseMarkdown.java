@@ -47,7 +47,7 @@ final class CourseMarkdown {
         }
         return MarkdownText.row(
                 report.lab().id(),
-                report.score(),
+                report.matrix().scoreText(),
                 report.pit().reference().text(),
                 report.pit().variantsText(),
                 report.openSurvivorsText(),

@@ -11,9 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The reports so far in a folder, the oldest first, in short. */
@@ -67,12 +65,7 @@ record History(List<HistoryEntry> entries) {
     }
 
     Optional<Snapshot> last() {
-        return latest(Function.identity());
-    }
-
-    /** That part of the last report that has it. A report without PIT in between thus hides no change. */
-    <T> Optional<T> latest(Function<Snapshot, T> part) {
-        return reports().stream().map(part).filter(Objects::nonNull).reduce((earlier, later) -> later);
+        return reports().stream().reduce((earlier, later) -> later);
     }
 
     /** With one more, unless it says the same as the last; the oldest go. */

@@ -2,16 +2,22 @@ package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.importer.suggest.SuggestionResult;
 import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.SuggestedTests;
+import gossipkit.grading.report.platform.Annotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +39,9 @@ public final class InstructorFolder {
 
     private final Path out;
     private final OutputFolder top;
+    private final Optional<BaselineFile> committed = BaselineFile.ofCourse();
     private final Map<Lab, History> histories = new LinkedHashMap<>();
+    private String summaryHead = "";
 
     /**
      * @param out made if it is not there
@@ -51,14 +59,24 @@ public final class InstructorFolder {
         }
     }
 
-    /** The earlier reports of that lab. */
-    History history(Lab lab) {
-        return histories.get(lab);
+    /** The course's committed baseline. Without that file, the earlier reports in this folder serve as one. */
+    Baseline baselineOf(InstructorReport report) {
+        if (committed.isPresent()) {
+            return committed.get().labs().getOrDefault(report.lab().id(), Baseline.of(List.of()));
+        }
+        History history = histories.get(report.lab());
+        Baseline earlier = Baseline.of(history.reports());
+        // A lab gives up its variants by one report without them.
+        if (report.pit().variants().isEmpty()
+                && history.last().map(Snapshot::variants).isEmpty()) {
+            earlier.scores().remove(Baseline.VARIANTS);
+        }
+        return earlier;
     }
 
     /** Refuses to go on if the report on those labs would replace or delete somebody else's file. */
     public void requireOwnFiles(List<Lab> labs, boolean withSuggestions) {
-        OwnFiles.require(out, RECORDS, List.of(INDEX, SurvivorAnnotations.FILE));
+        OwnFiles.require(out, RECORDS, List.of(INDEX, SurvivorAnnotations.FILE, CourseFolder.BASELINE));
         Stream.concat(Stream.of(out), labs.stream().map(lab -> out.resolve(lab.id())))
                 .forEach(folder -> {
                     OwnFiles.require(folder, Files::isDirectory);
@@ -74,11 +92,29 @@ public final class InstructorFolder {
         labs.forEach(lab -> folderOf(lab).write(Badge.FILE, Badge.incomplete()));
         top.write(Badge.FILE, Badge.incomplete());
         top.delete(SurvivorAnnotations.FILE);
+        top.delete(CourseFolder.BASELINE);
     }
 
-    /** Writes the annotations of all those labs. Call it before {@link #write}, after which no survivor is new. */
-    public void writeAnnotations(List<InstructorReport> reports, SourceRepository repository) {
-        top.write(SurvivorAnnotations.FILE, SurvivorAnnotations.of(reports, this::history, repository));
+    /**
+     * Writes what a CI job shows, and the baseline that would accept those reports. Call it before {@link #write}, after
+     * which no survivor is new.
+     *
+     * @param failedGuards a text for each guard that has failed, with its name in the first line
+     */
+    public void writeForJob(List<InstructorReport> reports, List<String> failedGuards, SourceRepository repository) {
+        summaryHead = failedGuards.stream().map(InstructorMarkdown::failedGuard).collect(Collectors.joining());
+        String errors = failedGuards.stream()
+                .map(text -> Annotations.command("error", Optional.empty(), "mutation score", text))
+                .collect(Collectors.joining());
+        top.write(SurvivorAnnotations.FILE, errors + SurvivorAnnotations.of(reports, this::baselineOf, repository));
+        if (ActiveCourse.folder().isPresent()) {
+            BaselineFile next = new BaselineFile(new TreeMap<>());
+            committed.ifPresent(file -> next.labs().putAll(file.labs()));
+            reports.stream()
+                    .filter(report -> report.matrix().hasScore())
+                    .forEach(report -> next.labs().put(report.lab().id(), Baseline.of(List.of(Snapshot.of(report)))));
+            top.write(CourseFolder.BASELINE, next.text());
+        }
     }
 
     /**
@@ -147,10 +183,10 @@ public final class InstructorFolder {
 
     private void writePages(List<InstructorReport> compared) {
         for (InstructorReport report : compared) {
-            write(folderOf(report.lab()), report, "../" + INDEX, InstructorMarkdown.of(report));
+            write(folderOf(report.lab()), report, "../" + INDEX, summaryHead + InstructorMarkdown.of(report));
         }
         InstructorReport main = atTop(compared);
-        write(top, main, INDEX, CourseMarkdown.of(compared, main));
+        write(top, main, INDEX, summaryHead + CourseMarkdown.of(compared, main));
         top.write(INDEX, CoursePage.of(compared));
     }
 

@@ -7,7 +7,6 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.MarkingCost;
 import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.SuggestedTests;
@@ -44,7 +43,6 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
-                + report.cost().map(InstructorMarkdown::cost).orElse("")
                 + changes(report)
                 + survivors(report)
                 + unmutated(report)
@@ -60,6 +58,14 @@ public final class InstructorMarkdown {
                 + (report.lab().rules().isEmpty() ? "" : "\n" + rules(report));
     }
 
+    /** The guard's first line in bold, and its other lines as a list. */
+    static String failedGuard(String text) {
+        List<String> lines =
+                text.lines().map(String::strip).map(MarkdownText::escape).toList();
+        return "**Failed: " + lines.get(0) + "**\n\n"
+                + lines.stream().skip(1).map(line -> "- " + line + "\n").collect(Collectors.joining()) + "\n";
+    }
+
     static String headline(List<InstructorReport> reports) {
         List<String> problems = InstructorReport.problems(reports).stream()
                 .map(MarkdownText::escape)
@@ -72,25 +78,12 @@ public final class InstructorMarkdown {
 
     private static String scores(InstructorReport report) {
         return "| mutation score | killed / all |\n|---|---|\n"
-                + "| written mutants | " + report.score() + " |\n"
+                + "| written mutants | " + report.matrix().scoreText() + " |\n"
                 + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
                 + (report.pit().isComplete() || report.pit().variantsPending()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
-    }
-
-    private static String cost(MarkingCost cost) {
-        String summary = "**" + cost.summary() + ".** " + MutationPhrases.COULD_CATCH + "\n\n";
-        if (cost.unpunished().isEmpty()) {
-            return summary;
-        }
-        return summary + "<details><summary>" + MutationPhrases.FULL_POINTS + "</summary>\n\n"
-                + cost.noteOnGuarantees() + "\n\n"
-                + cost.unpunished().stream()
-                        .map(mutant -> "- `" + mutant.id() + "`: " + MarkdownText.escape(mutant.title()) + "\n")
-                        .collect(Collectors.joining())
-                + "\n</details>\n\n";
     }
 
     private static String unmutated(InstructorReport report) {
@@ -143,7 +136,7 @@ public final class InstructorMarkdown {
         SurvivorText text = new SurvivorText(MarkdownText::escape);
         // Finding a changed line means parsing its file, so only the listed survivors get a text.
         List<Supplier<String>> open = new ArrayList<>();
-        for (MutantResult result : report.matrix().survivors()) {
+        for (MutantResult result : report.survivors()) {
             open.add(() ->
                     text.of(result, report.differences().get(result.mutant().id())));
         }

@@ -49,9 +49,8 @@ public record InstructorPage(InstructorReport report, List<CheckKills> checks, S
                                 Reruns.kitInFiles(), mutant.result().mutant().argument()));
     }
 
-    /** Where the other page shows what a mutant changes. */
+    /** Where this page shows what a mutant changes. */
     public String link(MutantResult result) {
-        return "mutation-report.html#mutant/"
-                + report.differences().get(result.mutant().id()).file();
+        return "#mutant-" + result.mutant().id();
     }
 }

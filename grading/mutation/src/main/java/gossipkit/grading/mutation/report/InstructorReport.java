@@ -5,7 +5,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.MarkingCost;
+import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.ResultOrigin;
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * @param matrix the known mutants against the checks
  * @param differences what each known mutant changes in the reference, by its id
  * @param classics the mutants that make the classic mistakes
- * @param cost what the written mutants cost in the course, if that changes the marking
  * @param provenance which results were run now
  * @param pit what PIT found
  * @param sources the text of the reference's files, by name
@@ -39,7 +38,6 @@ public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
         List<ExplainedMutant> classics,
-        Optional<MarkingCost> cost,
         ReportProvenance provenance,
         PitFindings pit,
         SortedMap<String, String> sources,
@@ -48,14 +46,13 @@ public record InstructorReport(
 
     /** This report with other results of PIT. */
     public InstructorReport with(PitFindings found) {
-        return new InstructorReport(
-                matrix, differences, classics, cost, provenance, found, sources, changes, suggested);
+        return new InstructorReport(matrix, differences, classics, provenance, found, sources, changes, suggested);
     }
 
     /** This report with suggested tests. */
     public InstructorReport with(SuggestedTests tests) {
         return new InstructorReport(
-                matrix, differences, classics, cost, provenance, pit, sources, changes, Optional.of(tests));
+                matrix, differences, classics, provenance, pit, sources, changes, Optional.of(tests));
     }
 
     /** The survivors of the reference or of a variant. */
@@ -166,9 +163,17 @@ public record InstructorReport(
         return unguarded().isEmpty() ? "none" : String.join(", ", unguarded());
     }
 
+    /** The known mutants that survive. PIT's results have the changes of the generated ones too. */
+    public List<MutantResult> survivors() {
+        return matrix.survivors().stream()
+                .filter(result -> !result.mutant().isGenerated()
+                        || pit.reference().results().isEmpty())
+                .toList();
+    }
+
     /** How many known mutants and mutations survive without an exclusion. */
     public long openSurvivors() {
-        return matrix.survivors().size() + pit.openSurvivors();
+        return survivors().size() + pit.openSurvivors();
     }
 
     /** The same in words, which say so if PIT may find more. */
@@ -193,7 +198,6 @@ public record InstructorReport(
                 matrix,
                 differences,
                 classics,
-                cost,
                 provenance,
                 pit,
                 sources,

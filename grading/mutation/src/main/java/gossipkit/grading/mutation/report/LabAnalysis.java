@@ -10,11 +10,11 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.mutation.ClassicMutants;
-import gossipkit.grading.mutation.CourseGrade;
+import gossipkit.grading.mutation.CourseMarking;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.IncrementalMatrix;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.MarkingCost;
+import gossipkit.grading.mutation.MarkedMatrix;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.MutantVerdict;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Computes one lab's mutation report in two steps, the score first. It reuses recorded and cached results. */
@@ -38,7 +39,7 @@ public final class LabAnalysis {
     private final List<KnownMutant> mutants;
     private final MutantRun run;
     private final IncrementalMatrix killMatrix;
-    private Optional<CourseMarking> marking = Optional.empty();
+    private Optional<MarkedMatrix> marking = Optional.empty();
     private ResultWithOrigin<GradeReport> referenceGrade;
 
     private record ResultWithOrigin<T>(T result, ResultOrigin origin) {}
@@ -52,9 +53,9 @@ public final class LabAnalysis {
         this.killMatrix = new IncrementalMatrix(kit, run, mutants);
     }
 
-    /** From now on, the report also tells what the mutants cost under that marking. */
-    public void add(CourseMarking ofCourse) {
-        marking = Optional.of(ofCourse);
+    /** From now on, the results are those of that marking. {@code runs} gives the run of a lab's checks. */
+    public void add(CourseMarking ofCourse, Function<Lab, MutantRun> runs) {
+        marking = Optional.of(new MarkedMatrix(ofCourse, killMatrix, mutants, runs));
     }
 
     public Lab lab() {
@@ -67,6 +68,10 @@ public final class LabAnalysis {
 
     /** Runs only what the score needs. That includes the reference: a check failing there would kill every mutant. */
     public WrittenScore score(Progress progress) {
+        if (marking.filter(MarkedMatrix::hasFreeChecks).isPresent()) {
+            // A mutant's first killer may cost nothing.
+            return new WrittenScore(completeMatrix(progress));
+        }
         List<MutantResult> decided = List.of();
         try {
             decided = killMatrix.decide(this::gradeReference, progress);
@@ -96,9 +101,8 @@ public final class LabAnalysis {
 
     /** Builds the report, after running each check that has no result yet on a written mutant. */
     public InstructorReport report(PitFindings found, Progress progress) {
-        List<MutantResult> results = hasScore() ? killMatrix.complete(progress) : List.of();
         PitFindings pit = hasScore() ? found : new PitFindings(PitOutcome.missing("reference", false), List.of());
-        KillMatrix matrix = run.matrix(referenceGrade.result(), results);
+        KillMatrix matrix = completeMatrix(progress);
         ResultStore verdicts = reportCache("classic mutants");
         List<ExplainedMutant> classics = new ArrayList<>();
         List<ResultOrigin> classicOrigins = new ArrayList<>();
@@ -107,36 +111,28 @@ public final class LabAnalysis {
             ResultWithOrigin<MutantVerdict> verdict =
                     findOrRun(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
             ExplainedMutant classic = new ExplainedMutant(result, verdict.result());
-            Optional<ResultWithOrigin<CourseGrade>> inCourse = marking.map(course -> findOrRun(
-                    reportCache("classic mutants in the course"),
-                    result.mutant().id(),
-                    inputs + course.settings(),
-                    CourseGrade.class,
-                    () -> course.grade(result.mutant())));
-            classics.add(inCourse.map(grade -> classic.with(grade.result())).orElse(classic));
+            classics.add(
+                    marking.map(course -> course.explained(classic, progress)).orElse(classic));
             classicOrigins.add(verdict.origin());
-            inCourse.ifPresent(grade -> classicOrigins.add(grade.origin()));
         }
 
         Map<String, Difference> differences = new TreeMap<>();
         mutants.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
-        Optional<MarkingCost> cost =
-                marking.filter(any -> hasScore()).flatMap(course -> course.cost(mutants, progress));
         ReportProvenance provenance = new ReportProvenance(
                 killMatrix.origins(),
                 classicOrigins,
                 referenceGrade.origin(),
                 ResultStore.cache(kit).resolve(lab.id()));
         return new InstructorReport(
-                matrix,
-                differences,
-                classics,
-                cost,
-                provenance,
-                pit,
-                reference.files(),
-                Optional.empty(),
-                Optional.empty());
+                matrix, differences, classics, provenance, pit, reference.files(), Optional.empty(), Optional.empty());
+    }
+
+    private KillMatrix completeMatrix(Progress progress) {
+        List<MutantResult> results = hasScore() ? killMatrix.complete(progress) : List.of();
+        KillMatrix wholeLab = run.matrix(referenceGrade.result(), results);
+        return marking.filter(any -> hasScore())
+                .map(course -> wholeLab.marked(course.of(results, progress)))
+                .orElse(wholeLab);
     }
 
     private void gradeReference() {

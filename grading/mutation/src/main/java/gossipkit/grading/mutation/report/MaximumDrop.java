@@ -1,69 +1,74 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.Score;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** The option {@code --max-drop}: by how many percentage points a score may be below its last value in a folder. */
-public final class MaximumDrop {
+/** The option {@code --max-drop}: by how many percentage points a score may be below its {@link Baseline}. */
+public record MaximumDrop(BigDecimal points) {
 
-    private final BigDecimal points;
-    private final List<String> drops = new ArrayList<>();
-    private final List<String> notCompared = new ArrayList<>();
+    private static final int SURVIVORS_SHOWN_MAX = 10;
 
-    public MaximumDrop(BigDecimal points) {
+    public MaximumDrop {
         if (points.signum() < 0 || points.compareTo(BigDecimal.valueOf(100)) > 0) {
             throw new UsageError("--max-drop is a number of percentage points from 0 to 100: not " + points);
         }
-        this.points = points;
     }
 
-    /** Compares each score of that report with the last one that the folder has. */
-    public void compare(InstructorReport report, InstructorFolder folder) {
-        History history = folder.history(report.lab());
-        String lab = report.lab() + ": ";
-        if (history.last().isEmpty()) {
-            notCompared.add(lab + "there is no earlier report to compare with");
-        } else if (!report.matrix().hasScore()) {
-            drops.add(lab + "no score, because " + MutationPhrases.FAILING_REFERENCE);
-        } else {
-            Snapshot now = Snapshot.of(report);
-            Optional<Score> written =
-                    history.latest(earlier -> earlier.written().orElse(null));
-            compare(lab + "written mutants", written, report.score(), "");
-            compare(
-                    lab + "PIT on the reference",
-                    history.latest(Snapshot::pit),
-                    now.pit(),
-                    absence(report.pit().reference()));
-            if (report.pit().variants().isEmpty()) {
-                // Only the very last report counts, so that a lab can give up its variants.
-                compare(lab + "PIT on the variants", history.last().map(Snapshot::variants), null, "no variants");
-            } else {
-                String absence = absence(report.pit().ofVariants());
-                compare(lab + "PIT on the variants", history.latest(Snapshot::variants), now.variants(), absence);
+    /** A sentence for each score of that report that has dropped, is gone, or cannot be compared. */
+    public List<String> failures(InstructorReport report, InstructorFolder folder) {
+        if (!report.matrix().hasScore()) {
+            return List.of(report.lab() + ": no score, because " + MutationPhrases.FAILING_REFERENCE);
+        }
+        Baseline before = folder.baselineOf(report);
+        Baseline now = Baseline.of(List.of(Snapshot.of(report)));
+        List<String> failures = new ArrayList<>();
+        for (String name : List.of(Baseline.WRITTEN, Baseline.REFERENCE, Baseline.VARIANTS)) {
+            Score earlier = before.scores().get(name);
+            Score today = now.scores().get(name);
+            if (earlier == null && today != null) {
+                failures.add(name + ": there is no baseline to compare with");
+            } else if (earlier != null && today == null) {
+                failures.add(name + ": " + earlier + " before, now " + absenceOf(name, report));
+            } else if (earlier != null && hasDropped(earlier, today)) {
+                failures.add(name + ": " + earlier + " before, now " + today + newSurvivors(name, before, now));
             }
         }
-    }
-
-    private static String absence(PitOutcome outcome) {
-        return outcome.text() + ". Add --with-pit";
-    }
-
-    /** A score that is gone has dropped. It is null then, and {@code absence} says why, or it has no mutants. */
-    private void compare(String what, Optional<Score> earlier, Score now, String absence) {
-        boolean isThere = now != null && now.of() > 0;
-        if (earlier.filter(score -> score.of() > 0).isEmpty()) {
-            if (isThere) {
-                notCompared.add(what + ": there is no earlier score to compare with");
-            }
-        } else if (!isThere || hasDropped(earlier.get(), now)) {
-            drops.add(what + ": " + earlier.get() + " before, now " + (now == null ? absence : now));
+        if (failures.isEmpty() && now.scores().isEmpty()) {
+            failures.add("there is no score to compare. Add --with-pit");
         }
+        return failures.stream().map(failure -> report.lab() + ": " + failure).toList();
+    }
+
+    private static String absenceOf(String score, InstructorReport report) {
+        PitOutcome pit = score.equals(Baseline.VARIANTS)
+                ? report.pit().ofVariants()
+                : report.pit().reference();
+        boolean hasNoMutants = score.equals(Baseline.WRITTEN)
+                || pit.results().isPresent()
+                || score.equals(Baseline.VARIANTS) && report.pit().variants().isEmpty();
+        return hasNoMutants ? "no mutants" : pit.text() + ". Add --with-pit";
+    }
+
+    private static String newSurvivors(String score, Baseline before, Baseline now) {
+        List<String> names = now.survivors().get(score).stream()
+                .filter(name -> now.newSince(before, score, name) > 0)
+                .distinct()
+                .toList();
+        return names.stream()
+                        .limit(SURVIVORS_SHOWN_MAX)
+                        .map(name -> "\n    new survivor: " + Harmless.line(name, Harmless.CHARS_MAX))
+                        .collect(Collectors.joining())
+                + (names.size() > SURVIVORS_SHOWN_MAX
+                        ? "\n    and " + (names.size() - SURVIVORS_SHOWN_MAX) + " more"
+                        : "");
     }
 
     /** Compares the fractions themselves, since their percentages are rounded. */
@@ -73,19 +78,11 @@ public final class MaximumDrop {
         return BigDecimal.valueOf(100 * difference).compareTo(allowed) > 0;
     }
 
-    public boolean isExceeded() {
-        return !drops.isEmpty();
-    }
-
-    /** The result of all comparisons, for the screen. */
-    public List<String> lines() {
-        List<String> lines =
-                new ArrayList<>(List.of("--max-drop is " + (isExceeded() ? "exceeded:" : "not exceeded.")));
-        drops.forEach(drop -> lines.add("  " + drop));
-        notCompared.forEach(note -> lines.add("  " + note));
-        if (isExceeded()) {
-            lines.add("This report does not enter the history. To accept a lower score, run it without --max-drop.");
-        }
-        return lines;
+    /** What to do if the scores of a failed report are right. */
+    public static String remedy() {
+        return "To make this report the baseline, "
+                + (ActiveCourse.folder().isPresent()
+                        ? "copy its " + CourseFolder.BASELINE + " into your course's folder, and commit it."
+                        : "run it without --max-drop.");
     }
 }

@@ -5,11 +5,9 @@ public final class MutationPhrases {
 
     public static final String TITLE = "How good the checks are";
     public static final String MUTANT = "the reference with one deliberate bug";
-    public static final String COULD_CATCH = "The scores above say what the checks could catch.";
-    public static final String FULL_POINTS = "The mutants that keep full points";
     public static final String FINDS_LINE = "changed line is among the five suspicious lines";
     public static final String FAILING_REFERENCE = "the reference fails a check";
-    public static final String STALE = "the code or the checks have changed since PIT ran";
+    public static final String STALE = "the code, the checks or the marking have changed since PIT ran";
 
     private MutationPhrases() {}
 }

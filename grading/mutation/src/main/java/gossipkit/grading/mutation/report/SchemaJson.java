@@ -106,6 +106,7 @@ public final class SchemaJson {
         return switch (result.status()) {
             case KILLED -> "Killed";
             case SURVIVED -> "Survived";
+            case LEFT_OUT -> "Ignored";
             case NOT_COMPILED -> "CompileError";
         };
     }
@@ -116,7 +117,7 @@ public final class SchemaJson {
         mutant.put("id", "pit-" + mutants.size() + "-" + path);
         mutant.put("mutatorName", mutation.mutator());
         mutant.put("description", mutation.description());
-        mutant.put("status", mutation.leavesDenominator() ? "Ignored" : status(mutation));
+        mutant.put("status", mutation.leavesDenominator() || mutation.isLeftOut() ? "Ignored" : status(mutation));
         if (mutation.survived()) {
             Survivor survivor = new Survivor(target, mutation, outcome.results().orElseThrow(), Optional.empty());
             survivor.changedLine().ifPresent(line -> mutant.put("replacement", line));
@@ -135,12 +136,11 @@ public final class SchemaJson {
 
     private static String status(PitMutation mutation) {
         return switch (mutation.status()) {
-            case "KILLED" -> "Killed";
             case "TIMED_OUT" -> "Timeout";
             case "SURVIVED" -> "Survived";
             case "NO_COVERAGE" -> "NoCoverage";
-            case "NON_VIABLE" -> "CompileError";
-            default -> "RuntimeError";
+            // The viewer's score would leave out an error, which PIT counts as a kill.
+            default -> "Killed";
         };
     }
 

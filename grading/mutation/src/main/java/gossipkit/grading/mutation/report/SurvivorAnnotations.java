@@ -3,12 +3,9 @@ package gossipkit.grading.mutation.report;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.mutation.MutantResult;
-import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitTarget;
-import gossipkit.grading.mutation.Survivor;
 import gossipkit.grading.report.platform.Annotations;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,21 +51,12 @@ final class SurvivorAnnotations {
 
     private SurvivorAnnotations() {}
 
-    static String of(List<InstructorReport> reports, Function<Lab, History> histories, SourceRepository repository) {
+    static String of(
+            List<InstructorReport> reports,
+            Function<InstructorReport, Baseline> baselines,
+            SourceRepository repository) {
         List<Mark> marks = new ArrayList<>();
-        for (InstructorReport report : reports) {
-            History history = histories.apply(report.lab());
-            for (MutantResult result : report.matrix().survivors()) {
-                Difference difference = report.differences().get(result.mutant().id());
-                marks.add(new Mark(
-                        report.lab(),
-                        age(result, history),
-                        () -> PitTarget.reference(report.lab(), repository.kit()),
-                        new Place(difference.file(), difference.firstLine()),
-                        () -> TEXT.of(result, difference)));
-            }
-            report.pit().all().forEach(outcome -> addPit(outcome, report.lab(), history, marks));
-        }
+        reports.forEach(report -> addSurvivors(report, baselines.apply(report), repository, marks));
         String warnings = marks.stream()
                 .sorted(Comparator.comparing(Mark::age))
                 .limit(WARNINGS_MAX)
@@ -81,36 +69,37 @@ final class SurvivorAnnotations {
                         : "");
     }
 
-    private static Age age(MutantResult written, History history) {
-        boolean survivedBefore = history.last()
-                .map(last -> last.mutants().get(written.mutant().id()))
-                .filter(fate -> fate.is(written.status()))
-                .isPresent();
-        return history.last().isEmpty() || survivedBefore ? Age.OTHER : Age.NEW;
+    private static void addSurvivors(
+            InstructorReport report, Baseline before, SourceRepository repository, List<Mark> marks) {
+        Baseline now = Baseline.of(List.of(Snapshot.of(report)));
+        for (MutantResult result : report.survivors()) {
+            Difference difference = report.differences().get(result.mutant().id());
+            marks.add(new Mark(
+                    report.lab(),
+                    age(Baseline.WRITTEN, result.mutant().id(), before, now),
+                    () -> PitTarget.reference(report.lab(), repository.kit()),
+                    new Place(difference.file(), difference.firstLine()),
+                    () -> TEXT.of(result, difference)));
+        }
+        report.pit().all().stream()
+                .flatMap(outcome -> outcome.survivors().stream())
+                .filter(one -> one.mutation().isOpen())
+                .forEach(one -> marks.add(new Mark(
+                        report.lab(),
+                        age(
+                                one.target().isReference() ? Baseline.REFERENCE : Baseline.VARIANTS,
+                                Snapshot.nameOf(one),
+                                before,
+                                now),
+                        one::target,
+                        new Place(one.mutation().file(), one.mutation().line()),
+                        () -> TEXT.of(one))));
     }
 
-    private static void addPit(PitOutcome outcome, Lab lab, History history, List<Mark> marks) {
-        List<Survivor> survivors = outcome.survivors();
-        List<String> now = survivors.stream().map(Snapshot::nameOf).toList();
-        for (Survivor one : survivors) {
-            if (one.mutation().isOpen()) {
-                Optional<List<String>> before = one.target().isReference()
-                        ? history.latest(report -> report.pit() == null ? null : report.survivors())
-                        : history.latest(report -> report.variants() == null
-                                ? null
-                                : report.variantSurvivors().orElse(null));
-                Age age = before.map(names -> age(Snapshot.nameOf(one), names, now))
-                        .orElse(Age.OTHER);
-                Place place = new Place(one.mutation().file(), one.mutation().line());
-                marks.add(new Mark(lab, age, one::target, place, () -> TEXT.of(one)));
-            }
+    private static Age age(String score, String name, Baseline before, Baseline now) {
+        if (now.newSince(before, score, name) <= 0) {
+            return Age.OTHER;
         }
-    }
-
-    private static Age age(String name, List<String> before, List<String> now) {
-        if (!before.contains(name)) {
-            return Age.NEW;
-        }
-        return Collections.frequency(now, name) > Collections.frequency(before, name) ? Age.MAYBE_NEW : Age.OTHER;
+        return before.survivors().get(score).contains(name) ? Age.MAYBE_NEW : Age.NEW;
     }
 }

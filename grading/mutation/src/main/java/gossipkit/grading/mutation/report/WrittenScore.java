@@ -29,7 +29,7 @@ public record WrittenScore(KillMatrix matrix) {
         List<String> lines = new ArrayList<>(List.of(
                 score().of() == 0 && matrix.errors().isEmpty()
                         ? "no written mutants"
-                        : "written mutants killed: " + score()));
+                        : "written mutants killed: " + matrix.scoreText()));
         lines.addAll(matrix.errors());
         previousReport
                 .flatMap(Snapshot::written)
@@ -41,9 +41,10 @@ public record WrittenScore(KillMatrix matrix) {
             Status status = result.status();
             Optional<Snapshot.Fate> before =
                     previousReport.map(report -> report.mutants().get(mutant.id()));
-            if (status != Status.KILLED) {
+            if (status == Status.SURVIVED) {
                 lines.add(status + ": " + mutant.id() + " (" + mutant.title() + ")");
-            } else if (before.filter(fate -> !fate.is(status)).isPresent()) {
+            } else if (status == Status.KILLED
+                    && before.filter(fate -> !fate.is(status)).isPresent()) {
                 lines.add("killed now: " + mutant.id());
             }
         }

@@ -3,7 +3,6 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.analysis.Witness;
-import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -18,7 +17,6 @@ import gossipkit.grading.mutation.PitResults;
 import gossipkit.grading.mutation.PitTarget;
 import gossipkit.grading.mutation.Score;
 import gossipkit.grading.mutation.SmallReport;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,14 +89,6 @@ class ExclusionsTest {
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith("warning").contains(":1: no such mutant survives"),
                         second -> assertThat(second).startsWith("warning").contains(":3: no reason follows"));
-    }
-
-    @Test
-    void cachedResultsOfEarlierReleasesOpen() throws IOException {
-        String old = WireText.of(SAME).replace("\"exclusion\"", "\"proof\"");
-
-        assertThat(old).contains("\"proof\":null");
-        assertThat(WireText.read(old, PitMutation.class)).isEqualTo(SAME);
     }
 
     @Test

@@ -128,9 +128,12 @@ class HistoryTest {
         Files.writeString(folder.resolve("history.json"), """
                 {"schema":1,"reports":[{"kit":"1.8.0","checks":["gone.for-good"],"mutants":{},"survivors":[]}]}""");
 
-        InstructorFolder reports = new InstructorFolder(folder);
+        write(Status.KILLED);
 
-        assertThat(Labs.allWhole()).allMatch(lab -> reports.history(lab).last().isEmpty());
+        assertThat(folder.resolve("swim/history.json")).content().doesNotContain("gone.for-good");
+        assertThat(Labs.names())
+                .filteredOn(lab -> Files.exists(folder.resolve(lab)))
+                .containsExactly("swim");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.fixtures.Swim;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** The instructor's pages in a real browser. */
@@ -68,6 +70,31 @@ class InstructorPageTest {
         assertThat(browser.find("#changes").getText()).contains("first report");
         assertThat(mutants()).containsExactly("no-indirect-probe", "hands-out-its-own-list");
         assertThat(browser.all(".matrix td.alone")).hasSize(1);
+    }
+
+    @Test
+    void aMutantsLinkShowsItsChange() {
+        open(hostile, "report.html", 1_280, "light");
+        assertThat(browser.find("#mutant-two").isDisplayed()).isFalse();
+
+        browser.find(".matrix a[href='#mutant-two']").click();
+
+        assertThat(browser.find("#mutant-two .diff").getText()).containsPattern("- +return 1;\\s+\\+ +return 2;");
+        assertThat(browser.find("#mutant-mute").isDisplayed()).isFalse();
+    }
+
+    @Test
+    void scoreAndVerdictStayBesideTheNameWhileTheMatrixScrolls() {
+        open(real, "report.html", 900, "light");
+
+        browser.run("document.querySelector('#matrix .scroll').scrollLeft = 500");
+
+        Rectangle name = browser.find(".matrix tbody th").getRect();
+        Rectangle score = browser.find(".matrix td.score").getRect();
+        Rectangle verdict = browser.find(".matrix td.verdict").getRect();
+        assertThat(score.getX()).isCloseTo(name.getX() + name.getWidth(), within(2));
+        assertThat(verdict.getX()).isCloseTo(score.getX() + score.getWidth(), within(2));
+        assertThat(browser.find(".matrix td.verdict").getText()).isEqualTo("killed, not passed");
     }
 
     @Test
@@ -131,14 +158,12 @@ class InstructorPageTest {
     }
 
     @Test
-    void aMutantInTheMatrixLeadsToItsPlaceInTheSources() {
+    void theMatrixLeadsToAllMutantsInTheSources() {
         open(real, "report.html", 1_280, "light");
 
-        WebElement mutant = browser.find(".matrix tbody a");
-        String file = mutant.getDomAttribute("href").replace("mutation-report.html#mutant/", "");
-        mutant.click();
+        browser.find("#matrix a[href='mutation-report.html']").click();
 
-        assertThat(elements()).contains("All files", file, "Killed (");
+        assertThat(elements()).contains("All files", "GossipProtocol.java");
     }
 
     @Test

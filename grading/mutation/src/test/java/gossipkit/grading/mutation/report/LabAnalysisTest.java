@@ -61,7 +61,7 @@ class LabAnalysisTest {
     void recordTheFirstMutant(@TempDir Path root) {
         FAILING.set(false);
         kit = new KitFolder(root);
-        FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
+        new FailureRecord(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
     }
 
     @Test
@@ -103,7 +103,7 @@ class LabAnalysisTest {
     void aRecordedMutantHasThePointsOfItsGrade() throws IOException, Ungradable {
         FAILING.set(true);
         Files.delete(kit.failures(Swim.LAB));
-        FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
+        new FailureRecord(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
         GradeReport report = grader.grade(subjects.load(mutants.get(0).argument()), 1, Optional.empty());
         // Only a lab whose reference passes has a matrix.
         FAILING.set(false);

@@ -24,41 +24,41 @@ class MaximumDropTest {
     private Path out;
 
     @Test
-    void withoutAnEarlierReportItSaysSoAndPasses() {
-        assertThat(compare("0", report(killed(0, 2))).lines())
-                .containsExactly("--max-drop is not exceeded.", "  swim: there is no earlier report to compare with");
+    void withoutABaselineEachScoreFails() {
+        assertThat(compare("0", report(killed(0, 2))))
+                .containsExactly(
+                        "swim: written mutants: there is no baseline to compare with",
+                        "swim: PIT on the reference: there is no baseline to compare with");
     }
 
     @Test
     void aDropIsMeasuredWithoutRounding() {
         write(report(killed(2, 2)));
 
-        assertThat(compare("25", report(killed(3, 4))).isExceeded()).isFalse();
-        assertThat(compare("33.34", report(killed(2, 3))).isExceeded()).isFalse();
-        assertThat(compare("33.33", report(killed(2, 3))).lines())
-                .contains("  swim: PIT on the reference: 2 / 2 = 100.0 % before, now 2 / 3 = 66.6 %");
+        assertThat(compare("25", report(killed(3, 4)))).isEmpty();
+        assertThat(compare("33.34", report(killed(2, 3)))).isEmpty();
+        assertThat(compare("33.33", report(killed(2, 3))))
+                .containsExactly("swim: PIT on the reference: 2 / 2 = 100.0 % before, now 2 / 3 = 66.6 %"
+                        + "\n    new survivor: Pinger.one | MathMutator | return 1;");
     }
 
     @Test
     void aRiseOfOneScoreDoesNotMakeUpForAnother() {
         write(report(killed(1, 2), killed(2, 2)));
 
-        assertThat(compare("0", report(killed(2, 2), killed(2, 2))).isExceeded())
-                .isFalse();
-        assertThat(compare("0", report(killed(2, 2), killed(1, 2))).isExceeded())
-                .isTrue();
+        assertThat(compare("0", report(killed(2, 2), killed(2, 2)))).isEmpty();
+        assertThat(compare("0", report(killed(2, 2), killed(1, 2)))).isNotEmpty();
     }
 
     @Test
     void aScoreThatIsGoneExceedsAnyLimit() {
         write(report(killed(1, 2), killed(1, 2)));
 
-        assertThat(compare("100", report(STALE)).lines())
+        assertThat(compare("100", report(STALE)))
                 .contains(
-                        "  swim: PIT on the reference: 1 / 2 = 50.0 % before, now stale. Add --with-pit",
-                        "  swim: PIT on the variants: 1 / 2 = 50.0 % before, now no variants");
-        assertThat(compare("100", report(killed(0, 0), killed(1, 2))).isExceeded())
-                .isTrue();
+                        "swim: PIT on the reference: 1 / 2 = 50.0 % before, now stale. Add --with-pit",
+                        "swim: PIT on the variants: 1 / 2 = 50.0 % before, now no mutants");
+        assertThat(compare("100", report(killed(0, 0), killed(1, 2)))).isNotEmpty();
     }
 
     @Test
@@ -66,8 +66,8 @@ class MaximumDropTest {
         write(report(killed(2, 2)));
         write(report(STALE));
 
-        assertThat(compare("0", report(killed(1, 2))).isExceeded()).isTrue();
-        assertThat(compare("0", report(STALE)).isExceeded()).isTrue();
+        assertThat(compare("0", report(killed(1, 2)))).isNotEmpty();
+        assertThat(compare("0", report(STALE))).isNotEmpty();
     }
 
     @Test
@@ -75,7 +75,7 @@ class MaximumDropTest {
         write(report(killed(2, 2), killed(2, 2)));
         write(report(killed(2, 2)));
 
-        assertThat(compare("0", report(killed(2, 2))).lines()).containsExactly("--max-drop is not exceeded.");
+        assertThat(compare("0", report(killed(2, 2)))).isEmpty();
     }
 
     @Test
@@ -84,10 +84,10 @@ class MaximumDropTest {
                 {"schema":1,"reports":[{"kit":"1.0.0","seed":1,"seeds":1,"checks":["%s"],"pit":null,"survivors":[],
                 "mutants":{"mute":{"status":"KILLED","killedBy":[]}}}]}""".formatted(SmallReport.ANSWERS));
 
-        assertThat(compare("49", SmallReport.report()).lines())
+        assertThat(compare("49", SmallReport.report()))
                 .contains(
-                        "  swim: written mutants: 1 / 1 = 100.0 % before, now 1 / 2 = 50.0 %",
-                        "  swim: PIT on the reference: there is no earlier score to compare with");
+                        "swim: written mutants: 1 / 1 = 100.0 % before, now 1 / 2 = 50.0 %\n    new survivor: two",
+                        "swim: PIT on the reference: there is no baseline to compare with");
     }
 
     @Test
@@ -96,20 +96,16 @@ class MaximumDropTest {
                 {"schema":1,"reports":[{"kit":"1.5.0","seed":1,"seeds":1,"checks":["%s"],"pit":null,"survivors":[],
                 "mutants":{"till-add-operator-1":{"status":"KILLED","killedBy":[]}}}]}""".formatted(SmallReport.ANSWERS));
 
-        assertThat(compare("0", SmallReport.report()).lines())
-                .contains(
-                        "--max-drop is not exceeded.",
-                        "  swim: written mutants: there is no earlier score to compare with");
+        assertThat(compare("0", SmallReport.report()))
+                .contains("swim: written mutants: there is no baseline to compare with");
     }
 
     private void write(InstructorReport report) {
         new InstructorFolder(out).write(List.of(report));
     }
 
-    private MaximumDrop compare(String points, InstructorReport report) {
-        MaximumDrop drop = new MaximumDrop(new BigDecimal(points));
-        drop.compare(report, new InstructorFolder(out));
-        return drop;
+    private List<String> compare(String points, InstructorReport report) {
+        return new MaximumDrop(new BigDecimal(points)).failures(report, new InstructorFolder(out));
     }
 
     private static InstructorReport report(PitOutcome reference, PitOutcome... variants) {

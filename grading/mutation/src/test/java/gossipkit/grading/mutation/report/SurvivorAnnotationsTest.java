@@ -86,7 +86,8 @@ class SurvivorAnnotationsTest {
     }
 
     private List<String> annotations(InstructorReport report) throws IOException {
-        new InstructorFolder(folder).writeAnnotations(List.of(report), new SourceRepository(Checkout.KIT, folder));
+        new InstructorFolder(folder)
+                .writeForJob(List.of(report), List.of(), new SourceRepository(Checkout.KIT, folder));
         return Files.readAllLines(folder.resolve("annotations.txt"));
     }
 

@@ -1,0 +1,171 @@
+package gossipkit.grading.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.mutation.MutantResult.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A mutant's status in a course is a query of its outcomes. The oracle grades each mutant alone in that course. */
+class CourseMarkingTest {
+
+    private final Equipment kit = Equipment.ofKit();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "rules: false",
+                "passMark: 60",
+                "points: {merge: 35, restart: 0}",
+                "dropChecks: [compare.null-is-refused]",
+                "guarantees: false",
+                "classicMistakes: []",
+                "maxIfNotPassed: 40",
+                "parts: {code: 80, essay: 20}"
+            })
+    void eachSettingThatMovesAMarkChangesTheMarking(String setting) {
+        assertThat(CourseMarking.of(CourseLabs.of("versions", setting))).isPresent();
+    }
+
+    @Test
+    void aDeadlineAndHintsDoNot() {
+        assertThat(CourseMarking.of(CourseLabs.of("versions", "deadline: 2031-03-01, hints: 1")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"false, 8", "page, 89"})
+    void soManyMutantsLosePointsInAShortLabOfSwim(String rules, int losing) {
+        Lab lab = CourseLabs.of("swim", "rules: " + rules);
+        List<KnownMutant> mutants =
+                KnownMutants.ofBase(KnownMutants.of(lab, kit.mutants().get()));
+        Optional<Score> score = marked(lab, matrixOf(lab, mutants), mutants).losingPoints();
+
+        assumeTrue(score.isPresent(), "the record is stale: run grading/kit mutants --record");
+        assertThat(score).contains(new Score(losing, 107));
+    }
+
+    @Test
+    @Tag("long")
+    void aFewWrittenMutantsGetWhatAGradeGives() throws Ungradable {
+        Lab lab = CourseLabs.of("versions", "rules: false, points: {merge: 35, restart: 0}");
+
+        assertThat(assertWrittenAsGraded(lab, 5)).contains(Status.KILLED, Status.SURVIVED);
+    }
+
+    static Stream<Arguments> markings() {
+        return Stream.of(
+                        List.of("versions", "merge: 35, restart: 0", "delete.any-history-with-deletes"),
+                        List.of("rumour", "cool: 25, spread: 0", "cool.any-answers"),
+                        List.of("sets", "deltas: 35, normal_form: 0", "merge.any-history-of-states"))
+                .flatMap(lab -> Stream.of(
+                                "rules: false",
+                                "rules: false, guarantees: false, classicMistakes: []",
+                                "points: {" + lab.get(1) + "}",
+                                "dropChecks: [" + lab.get(2) + "]")
+                        .map(settings -> Arguments.of(lab.get(0), settings)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("markings")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void eachMutantGetsWhatAGradeGives(String name, String settings) throws Ungradable {
+        Lab lab = CourseLabs.of(name, settings);
+
+        assertThat(assertWrittenAsGraded(lab, 1)).contains(Status.KILLED);
+        assertPitAsGraded(lab);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void someMutantsOfThePageGetWhatAGradeGives() throws Ungradable {
+        assertThat(assertWrittenAsGraded(CourseLabs.of("swim", "rules: page"), 7))
+                .contains(Status.KILLED, Status.SURVIVED);
+    }
+
+    /** Returns the statuses of the mutants. {@code step} chooses each, every second, and so on. */
+    private List<Status> assertWrittenAsGraded(Lab lab, int step) throws Ungradable {
+        List<KnownMutant> all = KnownMutants.of(lab, kit.mutants().get());
+        List<KnownMutant> mutants =
+                all.stream().filter(mutant -> all.indexOf(mutant) % step == 0).toList();
+        IncrementalMatrix whole = matrixOf(lab, mutants);
+        List<MutantResult> results = marked(lab, whole, mutants).of(whole.complete(Progress.NONE), Progress.NONE);
+        for (MutantResult result : results) {
+            try (LoadedSubject mutant = kit.subjects().load(result.mutant().argument())) {
+                GradeReport grade = kit.outcomes(lab).grade(mutant, 1, Optional.empty());
+                boolean loses = !grade.hasFullScore()
+                        || !grade.passed()
+                        || result.mutant().bonus() && !grade.isPerfect();
+
+                assertThat(result.score()).as(result.mutant().id()).isEqualTo(grade.score());
+                assertThat(result.status() == Status.KILLED)
+                        .as(result.mutant().id())
+                        .isEqualTo(loses);
+                result.passes()
+                        .ifPresent(passes ->
+                                assertThat(passes).as(result.mutant().id()).isEqualTo(grade.passed()));
+            }
+        }
+        return results.stream().map(MutantResult::status).toList();
+    }
+
+    private void assertPitAsGraded(Lab lab) throws Ungradable {
+        CheckCatalogue whole = CheckCatalogue.of(Labs.whole(lab.id()));
+        PitMarking marking = new PitMarking(CourseMarking.of(lab).orElseThrow(), whole, whole);
+        SubjectSources reference = PitTarget.reference(whole.lab(), kit.kit()).sources();
+        PitRun run = new PitRun(kit.subjects(), reference);
+        List<PitMutation> tried =
+                run.run(whole, 0, Integer.MAX_VALUE, Progress.NONE).mutations();
+        List<PitMutation> decided =
+                run.decide(marking, tried, 0, tried.size(), Progress.NONE).mutations();
+        PitMutants mutants = new PitMutants(kit.subjects().compileWithoutGate(reference));
+
+        assertThat(decided).hasSameSizeAs(mutants.details());
+        for (int number = 0; number < decided.size(); number++) {
+            try (LoadedSubject mutant = kit.subjects().load(mutants.mutant(number))) {
+                GradeReport grade = kit.outcomes(lab).grade(mutant, 1, Optional.empty());
+                PitMutation mutation = decided.get(number);
+
+                assertThat(!mutation.isUnchanged() && marking.marked(mutation).isKilled())
+                        .as(mutation.entry())
+                        .isEqualTo(!grade.hasFullScore() || !grade.passed());
+            }
+        }
+    }
+
+    private IncrementalMatrix matrixOf(Lab lab, List<KnownMutant> mutants) {
+        return new IncrementalMatrix(kit.kit(), runOf(Labs.whole(lab.id())), mutants);
+    }
+
+    private MarkedMatrix marked(Lab lab, IncrementalMatrix whole, List<KnownMutant> mutants) {
+        return new MarkedMatrix(CourseMarking.of(lab).orElseThrow(), whole, mutants, this::runOf);
+    }
+
+    private MutantRun runOf(Lab lab) {
+        return new MutantRun(kit.subjects(), kit.grader(lab), 1, 1);
+    }
+}
