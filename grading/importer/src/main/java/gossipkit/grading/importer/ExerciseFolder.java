@@ -306,6 +306,18 @@ final class ExerciseFolder {
                 .toList();
     }
 
+    /** The folders in the code's paths that exist, but hold nothing or only a placeholder such as {@code .gitkeep}. */
+    List<String> emptyFoldersInStrings() {
+        return sources.stream()
+                .flatMap(ExerciseSource::strings)
+                .filter(text -> text.matches("(\\./)?\\w[\\w./-]*"))
+                .flatMap(text -> Stream.of(text, text.replaceFirst("/[^/]*$", "")))
+                .filter(path -> Files.isDirectory(root.resolve(path))
+                        && CourseFolder.files(root.resolve(path)).isEmpty())
+                .distinct()
+                .toList();
+    }
+
     /** The reference and the tests, in the order of their paths. */
     List<ExerciseSource> sources() {
         return sources;

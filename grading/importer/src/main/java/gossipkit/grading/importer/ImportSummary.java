@@ -70,6 +70,11 @@ record ImportSummary(
             causes += "\n  Tests cannot read these files until you add them with --given or --hidden: "
                     + firstOf(draft.withoutRole());
         }
+        List<String> empty = draft.roles().exercise().folder().emptyFoldersInStrings();
+        if (!empty.isEmpty()) {
+            causes += "\n  Tests see no folder without a file. Put a file such as notes.txt into " + firstOf(empty)
+                    + ", and add it with --given";
+        }
         if (!draft.roles().exercise().libraries().jars().isEmpty()) {
             causes += "\n  Tests are compiled in memory, so a library cannot load them again from the class path.";
         }

@@ -53,6 +53,25 @@ class RefusalCausesTest {
                 .hasMessageNotContainingAny("NoSuchMethodError", "NoSuchFieldError");
     }
 
+    @Test
+    @Tag("exhaustive")
+    void anEmptyFolderThatTestsWriteToIsNamed() throws IOException {
+        SampleExercise exercise = new SampleExercise(folder)
+                .with("in/logs/.gitkeep", "")
+                .with("in/Toll.java", TOLL)
+                .with("in/TollTest.java", """
+                        import java.nio.file.*;
+                        class TollTest {
+                            @org.junit.jupiter.api.Test void logs() throws Exception {
+                                Files.writeString(Path.of("logs/day.txt"), "" + Toll.of(2));
+                            }
+                        }
+                        """);
+
+        assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS))
+                .hasMessageContaining("notes.txt into logs");
+    }
+
     @ParameterizedTest
     @Tag("exhaustive")
     @CsvSource({"@org.junit.jupiter.api.util.DefaultLocale, does not compile", "'', the reference fails toll.car"})

@@ -220,7 +220,8 @@ class PageMarkingTest {
         assumeTrue(record.missing(mutants).isEmpty(), "the record is stale: run grading/kit mutants --record");
 
         assertThat(mutants)
-                .filteredOn(mutant -> record.find(mutant).orElseThrow().failed().stream().allMatch(lab::onlySeeksSymptom))
+                .filteredOn(mutant ->
+                        record.find(mutant).orElseThrow().failed().stream().allMatch(lab::onlySeeksSymptom))
                 .map(KnownMutant::id)
                 .containsExactlyInAnyOrderElementsOf(MUTANTS_THAT_KEEP_THE_PAGE);
     }
