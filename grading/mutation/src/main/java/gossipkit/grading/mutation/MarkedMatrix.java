@@ -1,7 +1,6 @@
 package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
@@ -58,11 +57,7 @@ public final class MarkedMatrix {
         List<MutantFailures> outcomes = outcomesOf(mutant);
         Status status = result.status();
         if (hasFreeChecks() && status != Status.NOT_COMPILED) {
-            List<String> tasks = outcomes.stream()
-                    .flatMap(one -> one.killers().stream())
-                    .map(CheckInfo::taskOf)
-                    .toList();
-            status = marking.statusOf(outcomes, tasks.isEmpty() ? List.of(mutant.declared()) : tasks);
+            status = marking.statusOf(outcomes, List.of(mutant.declared()));
         }
         return result.marked(MutantResult.of(mutant, outcomes, marking.graded()), status);
     }

@@ -40,7 +40,7 @@ public final class PitLookup {
     private final Optional<PitFile> mavenReport;
     private final Map<Lab, Optional<PitMarking>> markings = new HashMap<>();
     private final Set<Path> writtenNow = new HashSet<>();
-    private final Set<String> warnedMethods = new HashSet<>();
+    private final Set<String> warned = new HashSet<>();
     private final Consumer<String> warnings;
 
     /**
@@ -78,6 +78,11 @@ public final class PitLookup {
     public PitFindings find(CheckCatalogue checks) {
         Lab lab = checks.lab();
         PitTarget reference = PitTarget.reference(lab, kit);
+        if (markingOf(reference).isPresent()
+                && userFiles.stream().anyMatch(xml -> PitXml.covers(xml, lab))
+                && warned.add(lab.id())) {
+            warnings.accept("ignored for " + lab + ": a mutations.xml does not say what a mutant costs in this course");
+        }
         PitOutcome ofReference = outcome(reference, checks);
         return new PitFindings(
                 ofReference,
@@ -189,7 +194,7 @@ public final class PitLookup {
                 .map(PitMutation::method)
                 .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
                 .findFirst();
-        missing.filter(warnedMethods::add)
+        missing.filter(warned::add)
                 .ifPresent(method -> warnings.accept("ignored: " + MAVEN_XML + " covers only a part of " + target.lab()
                         + ": it has no mutant of " + method));
         return missing.isEmpty();

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A course's marking, applied to PIT's mutants. The first run of a mutant ends at its first killer, which may cost
@@ -48,7 +49,8 @@ record PitMarking(CourseMarking marking, CheckCatalogue whole, CheckCatalogue ch
     /** A decided mutant with its status in the course, and with all its known killers. */
     PitMutation marked(PitMutation mutation) {
         MutantFailures known = knownOf(mutation);
-        List<String> concerned = known.killers().isEmpty() ? mutation.coveredBy() : known.killers();
+        List<String> concerned = Stream.concat(known.killers().stream(), mutation.coveredBy().stream())
+                .toList();
         MutantResult.Status status = marking.statusOf(
                 List.of(known), concerned.stream().map(CheckInfo::taskOf).toList());
         boolean isSame = status == (mutation.survived() ? MutantResult.Status.SURVIVED : MutantResult.Status.KILLED);

@@ -25,7 +25,7 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
  * @param exclusion why no check noticed; empty if one did, or if that is open.
  * @param witness how a survivor compares with its original; empty if the result is from a file
- * @param coveredBy the ids of the checks that reach a survivor; empty if none does, or if they are unknown
+ * @param coveredBy the ids of the checks that reach a survivor, or any mutant of an imported lab; empty if none does, or if they are unknown
  * @param outcomes of the checks that have run on it to their end, for the score under a marking
  */
 public record PitMutation(
@@ -98,68 +98,30 @@ public record PitMutation(
             return with(how, List.of(killed.check().id()), Optional.empty());
         }
         MutationAnalysis.Survived survived = (MutationAnalysis.Survived) fate;
-        return with(
-                        survived.reachedBy().isEmpty() ? NO_COVERAGE : "SURVIVED",
-                        List.of(),
-                        Optional.of(survived.witness()))
-                .reachedBy(survived.reachedBy());
+        String how = survived.reachedBy().isEmpty() ? NO_COVERAGE : "SURVIVED";
+        return with(how, List.of(), Optional.of(survived.witness()), survived.reachedBy(), outcomes);
     }
 
     PitMutation withResultOf(PitMutation other) {
-        return with(other.status, other.killedBy, other.witness)
-                .reachedBy(other.coveredBy)
-                .plus(other.outcomes);
+        return with(other.status, other.killedBy, other.witness, other.coveredBy, other.outcomes);
     }
 
     PitMutation plus(MutantFailures found) {
-        return new PitMutation(
-                file,
-                line,
-                source,
-                method,
-                mutator,
-                place,
-                description,
-                status,
-                killedBy,
-                exclusion,
-                witness,
-                coveredBy,
-                outcomes.plus(found));
+        return with(status, killedBy, witness, coveredBy, outcomes.plus(found));
     }
 
     PitMutation reachedBy(List<String> checks) {
-        return new PitMutation(
-                file,
-                line,
-                source,
-                method,
-                mutator,
-                place,
-                description,
-                status,
-                killedBy,
-                exclusion,
-                witness,
-                checks,
-                outcomes);
+        return with(status, killedBy, witness, checks, outcomes);
     }
 
     public PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
+        return with(result, killers, evidence, coveredBy, outcomes);
+    }
+
+    private PitMutation with(
+            String result, List<String> killers, Optional<Witness> run, List<String> reach, MutantFailures all) {
         return new PitMutation(
-                file,
-                line,
-                source,
-                method,
-                mutator,
-                place,
-                description,
-                result,
-                killers,
-                exclusion,
-                evidence,
-                coveredBy,
-                outcomes);
+                file, line, source, method, mutator, place, description, result, killers, exclusion, run, reach, all);
     }
 
     PitMutation asUnchanged() {
@@ -174,7 +136,7 @@ public record PitMutation(
         return status.equals(LEFT_OUT);
     }
 
-    boolean isKilled() {
+    public boolean isKilled() {
         return !isUnchanged() && !isLeftOut() && DetectionStatus.valueOf(status).isDetected();
     }
 

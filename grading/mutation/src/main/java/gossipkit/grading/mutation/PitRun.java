@@ -74,10 +74,19 @@ final class PitRun {
                 return mutation;
             }
             PitMutation judged = mutation.with(checking.analysis.judge(mutant(number), number));
+            if (!checks.lab().isImported() || !judged.isKilled()) {
+                return judged;
+            }
             // An imported lab's weights are edited often. With all outcomes, no edit runs a mutant again.
-            return checks.lab().isImported() && judged.isKilled() && !checking.hasHung()
-                    ? judged.plus(checking.all(number, checks.checks()))
-                    : judged;
+            List<CheckInfo> reaching = checks.checks().stream()
+                    .filter(checking.analysis.checksReaching(number)::contains)
+                    .toList();
+            return judged.reachedBy(
+                            reaching.stream().map(CheckInfo::id).sorted().toList())
+                    .plus(
+                            checking.hasHung()
+                                    ? MutantFailures.NONE
+                                    : checking.run(number, reaching).after(checks.checks()));
         });
     }
 
@@ -133,14 +142,8 @@ final class PitRun {
                     .orElseGet(() -> MutantFailures.NONE.after(checks));
         }
 
-        MutantFailures all(int number, List<CheckInfo> checks) {
-            Set<CheckInfo> reaching = analysis.checksReaching(number);
-            return run(number, checks.stream().filter(reaching::contains).toList())
-                    .after(checks);
-        }
-
         /** Runs the checks as a grade does, whose failure may name another rule than the shortest run. */
-        private MutantFailures run(int number, List<CheckInfo> checks) {
+        MutantFailures run(int number, List<CheckInfo> checks) {
             LoadedSubject mutant = mutant(number);
             mutant.instances().limitAsMutant();
             List<CheckResult> results =

@@ -151,8 +151,8 @@ final class ReportCommand extends Subcommand {
             failedGuards.add("--min-score is not reached:\n  " + String.join("\n  ", shortfalls));
         }
         if (dropped) {
-            failedGuards.add("--max-drop is exceeded, or lacks a baseline:\n  " + String.join("\n  ", drops) + "\n"
-                    + MaximumDrop.remedy());
+            failedGuards.add("--max-drop is exceeded, or lacks a baseline:\n  " + String.join("\n  ", drops)
+                    + MaximumDrop.remedy(drops));
         }
         folder.writeForJob(reports, failedGuards, SourceRepository.find(kit));
         if (dropped) {

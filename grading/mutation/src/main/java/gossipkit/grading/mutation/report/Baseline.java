@@ -4,6 +4,7 @@ import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.Score;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,24 @@ record Baseline(SortedMap<String, Score> scores, SortedMap<String, List<String>>
             last.put(VARIANTS, report.variants(), report.variantSurvivors());
         }
         return last;
+    }
+
+    static Baseline of(InstructorReport report) {
+        return of(List.of(Snapshot.of(report)));
+    }
+
+    /** The baseline that accepts a report. A score that PIT has not renewed keeps its value, so its guard stays on. */
+    Baseline updatedBy(InstructorReport report) {
+        Baseline next = of(report);
+        Map.of(REFERENCE, report.pit().reference(), VARIANTS, report.pit().ofVariants())
+                .forEach((name, outcome) -> {
+                    boolean isGone =
+                            name.equals(VARIANTS) && report.pit().variants().isEmpty();
+                    if (outcome.results().isEmpty() && !isGone) {
+                        next.put(name, scores.get(name), Optional.ofNullable(survivors.get(name)));
+                    }
+                });
+        return next;
     }
 
     private void put(String name, Score score, Optional<List<String>> survived) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.mutation.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.TextFile;
@@ -24,11 +25,14 @@ record BaselineFile(SortedMap<String, Baseline> labs) {
                 .map(BaselineFile::read);
     }
 
-    private static BaselineFile read(Path file) {
+    static BaselineFile read(Path file) {
         UsageError damaged = new UsageError(file + " is not a baseline that the kit has written, or has a merge"
                 + " conflict. Restore it, or move it away and copy the one of a new report");
         try {
-            return Optional.ofNullable(WireText.read(TextFile.read(file), BaselineFile.class))
+            JsonNode json = Json.MAPPER.readTree(TextFile.read(file));
+            // A missing number would be read as 0.
+            return Optional.ofNullable(WireText.read(json, BaselineFile.class))
+                    .filter(found -> Json.MAPPER.valueToTree(found).equals(json))
                     .filter(found ->
                             found.labs != null && found.labs.values().stream().allMatch(BaselineFile::isWhole))
                     .orElseThrow(() -> damaged);
@@ -38,7 +42,13 @@ record BaselineFile(SortedMap<String, Baseline> labs) {
     }
 
     private static boolean isWhole(Baseline lab) {
-        return lab != null && lab.scores() != null && lab.survivors() != null;
+        return lab != null
+                && lab.scores() != null
+                && lab.survivors() != null
+                && !lab.survivors().containsValue(null)
+                && lab.scores().values().stream()
+                        .allMatch(score ->
+                                score != null && score.of() > 0 && score.killed() >= 0 && score.killed() <= score.of());
     }
 
     /** With a line for each number and each survivor, so that a pull request shows what is accepted. */

@@ -112,7 +112,8 @@ public final class InstructorFolder {
             committed.ifPresent(file -> next.labs().putAll(file.labs()));
             reports.stream()
                     .filter(report -> report.matrix().hasScore())
-                    .forEach(report -> next.labs().put(report.lab().id(), Baseline.of(List.of(Snapshot.of(report)))));
+                    .forEach(report -> next.labs()
+                            .put(report.lab().id(), baselineOf(report).updatedBy(report)));
             top.write(CourseFolder.BASELINE, next.text());
         }
     }
@@ -183,7 +184,7 @@ public final class InstructorFolder {
 
     private void writePages(List<InstructorReport> compared) {
         for (InstructorReport report : compared) {
-            write(folderOf(report.lab()), report, "../" + INDEX, summaryHead + InstructorMarkdown.of(report));
+            write(folderOf(report.lab()), report, "../" + INDEX, InstructorMarkdown.of(report));
         }
         InstructorReport main = atTop(compared);
         write(top, main, INDEX, summaryHead + CourseMarkdown.of(compared, main));

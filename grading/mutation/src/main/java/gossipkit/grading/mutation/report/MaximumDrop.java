@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 public record MaximumDrop(BigDecimal points) {
 
     private static final int SURVIVORS_SHOWN_MAX = 10;
+    private static final String ADD_PIT = ". Add --with-pit";
 
     public MaximumDrop {
         if (points.signum() < 0 || points.compareTo(BigDecimal.valueOf(100)) > 0) {
@@ -28,7 +29,7 @@ public record MaximumDrop(BigDecimal points) {
             return List.of(report.lab() + ": no score, because " + MutationPhrases.FAILING_REFERENCE);
         }
         Baseline before = folder.baselineOf(report);
-        Baseline now = Baseline.of(List.of(Snapshot.of(report)));
+        Baseline now = Baseline.of(report);
         List<String> failures = new ArrayList<>();
         for (String name : List.of(Baseline.WRITTEN, Baseline.REFERENCE, Baseline.VARIANTS)) {
             Score earlier = before.scores().get(name);
@@ -42,7 +43,7 @@ public record MaximumDrop(BigDecimal points) {
             }
         }
         if (failures.isEmpty() && now.scores().isEmpty()) {
-            failures.add("there is no score to compare. Add --with-pit");
+            failures.add("there is no score to compare" + ADD_PIT);
         }
         return failures.stream().map(failure -> report.lab() + ": " + failure).toList();
     }
@@ -54,7 +55,7 @@ public record MaximumDrop(BigDecimal points) {
         boolean hasNoMutants = score.equals(Baseline.WRITTEN)
                 || pit.results().isPresent()
                 || score.equals(Baseline.VARIANTS) && report.pit().variants().isEmpty();
-        return hasNoMutants ? "no mutants" : pit.text() + ". Add --with-pit";
+        return hasNoMutants ? "no mutants" : pit.text() + ADD_PIT;
     }
 
     private static String newSurvivors(String score, Baseline before, Baseline now) {
@@ -78,9 +79,12 @@ public record MaximumDrop(BigDecimal points) {
         return BigDecimal.valueOf(100 * difference).compareTo(allowed) > 0;
     }
 
-    /** What to do if the scores of a failed report are right. */
-    public static String remedy() {
-        return "To make this report the baseline, "
+    /** A further line for those failures, which says how to accept the scores. Empty if only PIT has not run. */
+    public static String remedy(List<String> failures) {
+        if (failures.stream().allMatch(failure -> failure.endsWith(ADD_PIT))) {
+            return "";
+        }
+        return "\nTo make this report the baseline, "
                 + (ActiveCourse.folder().isPresent()
                         ? "copy its " + CourseFolder.BASELINE + " into your course's folder, and commit it."
                         : "run it without --max-drop.");

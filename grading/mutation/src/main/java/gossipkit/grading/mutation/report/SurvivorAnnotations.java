@@ -71,7 +71,7 @@ final class SurvivorAnnotations {
 
     private static void addSurvivors(
             InstructorReport report, Baseline before, SourceRepository repository, List<Mark> marks) {
-        Baseline now = Baseline.of(List.of(Snapshot.of(report)));
+        Baseline now = Baseline.of(report);
         for (MutantResult result : report.survivors()) {
             Difference difference = report.differences().get(result.mutant().id());
             marks.add(new Mark(

@@ -30,7 +30,8 @@ record SurvivorText(UnaryOperator<String> escape) {
                 + (survivor.target().isReference()
                         ? ". PIT"
                         : ". PIT, variant " + words(survivor.target().sources().name()))
-                + (mutation.isOpen() ? "" : ", not tested") + ": " + code(mutation.entry());
+                + (mutation.isOpen() ? "" : ", not tested") + ": "
+                + (survivor.isNoticed() ? words(survivor.evidence()) : code(mutation.entry()));
     }
 
     private String words(String text) {

@@ -18,8 +18,18 @@ public record TaskKills(Item task, long ofMatrix, long ofPit) {
         return report.lab().items().stream()
                 .map(task -> new TaskKills(
                         task,
-                        count(task, report.matrix().mutants().stream().map(MutantResult::killedBy)),
-                        count(task, report.pit().reference().mutations().map(PitMutation::killedBy))))
+                        count(
+                                task,
+                                report.matrix().mutants().stream()
+                                        .filter(result -> result.status() == MutantResult.Status.KILLED)
+                                        .map(MutantResult::killedBy)),
+                        count(
+                                task,
+                                report.pit()
+                                        .reference()
+                                        .mutations()
+                                        .filter(PitMutation::isKilled)
+                                        .map(PitMutation::killedBy))))
                 .toList();
     }
 

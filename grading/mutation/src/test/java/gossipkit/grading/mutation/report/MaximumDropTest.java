@@ -1,11 +1,14 @@
 package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitResults;
+import gossipkit.grading.mutation.Score;
 import gossipkit.grading.mutation.SmallReport;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MaximumDropTest {
 
@@ -98,6 +103,36 @@ class MaximumDropTest {
 
         assertThat(compare("0", SmallReport.report()))
                 .contains("swim: written mutants: there is no baseline to compare with");
+    }
+
+    @Test
+    void aNewBaselineKeepsAScoreThatPitHasNotRenewed() {
+        Baseline before = Baseline.of(report(killed(2, 2), killed(1, 2)));
+
+        assertThat(before.updatedBy(report(STALE, STALE))).isEqualTo(before);
+        assertThat(before.updatedBy(report(killed(1, 2))).scores())
+                .containsOnlyKeys(Baseline.WRITTEN, Baseline.REFERENCE)
+                .containsEntry(Baseline.REFERENCE, new Score(1, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "{}",
+                "<<<<<<<",
+                "{'labs': {'a': null}}",
+                "{'labs': {'a': {'scores': {'x': {'of': 2}}, 'survivors': {}}}}",
+                "{'labs': {'a': {'scores': {'x': {'killed': 0, 'of': 0}}, 'survivors': {}}}}",
+                "{'labs': {'a': {'scores': {}, 'survivors': {'x': null}}}}"
+            })
+    void aDamagedBaselineIsRefused(String text) throws IOException {
+        Path file = Files.writeString(out.resolve("baseline.json"), text.replace('\'', '"'));
+
+        assertThatThrownBy(() -> BaselineFile.read(file))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("is not a baseline");
     }
 
     private void write(InstructorReport report) {
