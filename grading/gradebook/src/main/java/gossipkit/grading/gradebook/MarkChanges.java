@@ -21,18 +21,21 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         Map<RecordedMark, RecordedMark> oldByNew = new IdentityHashMap<>();
         Set<RecordedMark> unpaired = new LinkedHashSet<>(before.marks());
         identities().forEach(identity -> pair(identity, oldByNew, unpaired));
+        Map<String, Long> namesakes = countNames(after);
+        Map<String, Long> earlierNamesakes = countNames(before);
         List<String> lines = new ArrayList<>();
         for (RecordedMark now : after.marks()) {
             RecordedMark old = oldByNew.get(now);
             if (old == null && now.hasMark()) {
-                lines.add(label(now, after) + ": no mark -> " + now.result() + "; new in this run");
+                lines.add(label(now, namesakes) + ": no mark -> " + now.result() + "; new in this run");
             } else if (old != null && !old.result().equals(now.result())) {
-                lines.add(label(now, after) + ": " + change(old, now));
+                lines.add(label(now, namesakes) + ": " + change(old, now));
             }
         }
         unpaired.stream()
                 .filter(RecordedMark::hasMark)
-                .forEach(old -> lines.add(label(old, before) + ": " + old.result() + " -> no mark; not in this run"));
+                .forEach(old ->
+                        lines.add(label(old, earlierNamesakes) + ": " + old.result() + " -> no mark; not in this run"));
         return lines.stream()
                 .map(line -> Harmless.line(line, Harmless.CHARS_MAX))
                 .toList();
@@ -66,12 +69,15 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         }
     }
 
-    private static String label(RecordedMark mark, MarkRecord run) {
-        long namesakes = run.marks().stream()
-                .filter(other -> other.name().equals(mark.name()))
-                .count();
+    private static Map<String, Long> countNames(MarkRecord run) {
+        return run.marks().stream().collect(Collectors.groupingBy(RecordedMark::name, Collectors.counting()));
+    }
+
+    private static String label(RecordedMark mark, Map<String, Long> namesakes) {
         return mark.name()
-                + (namesakes == 1 ? "" : " (" + (mark.key().isEmpty() ? mark.submission() : mark.key()) + ")");
+                + (namesakes.get(mark.name()) == 1
+                        ? ""
+                        : " (" + (mark.key().isEmpty() ? mark.submission() : mark.key()) + ")");
     }
 
     private String change(RecordedMark old, RecordedMark now) {

@@ -123,11 +123,11 @@ final class CommitChoice {
         Map<Long, Version> byDay = new TreeMap<>();
         for (Commit commit : late) {
             long day = due.lateDays(commit.written());
-            if (repository.typedDays().isEmpty()
-                    && day <= repository.daysAllowed()
+            if (day <= repository.daysAllowed()
                     && due.lateDays(commit.time()) > repository.daysAllowed()
                     && !byDay.containsKey(day)
-                    && origin.isOwnChange(commit)) {
+                    && origin.isOwnChange(commit)
+                    && !isAcceptedByDays(commit)) {
                 Doubt doubt = new Doubt(
                         "git dates it too late, as after a rebase or an amendment",
                         "to accept it, " + due.extensionTo(commit) + ". Otherwise set mark");
@@ -144,6 +144,12 @@ final class CommitChoice {
             }
         }
         return byDay.values();
+    }
+
+    private boolean isAcceptedByDays(Commit commit) throws IOException {
+        return repository.typedDays().isPresent()
+                && (due.lateDays(commit.time()) <= repository.typedDays().get()
+                        || accepted.withCode(history.codeOf(commit)).equals(Optional.of(accepted.addNewest())));
     }
 
     /** A clone's only version is marked in any case. It matters only whether the kit handed out that very code. */

@@ -366,6 +366,9 @@ class ClonesTest {
         assertThat(marks()).containsExactly("", "90.0");
         assertThat(mark(STRICT, adjust("name,until\nann,2027-03-04 11:00\n"))).contains("no notices");
         assertThat(marks()).containsExactly("90.0", "90.0");
+
+        commit("ann", 40, "2027-03-05T10:00:00Z");
+        assertThat(mark(STRICT, adjust("name,days\nann,1\n"))).contains("no mark for ann", "first written on");
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The rules of GRADEBOOKS.md and SUBMISSIONS.md. It knows no platform, and uses no code of the kit.
@@ -58,9 +59,7 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     Expected of(Student student) {
         List<Version> doubted = doubted(student);
         List<Version> accepted = new ArrayList<>(accepted(student));
-        if (hasCodeBeyondDays(student)) {
-            accepted.removeAll(doubted);
-        }
+        beyondDays(student).ifPresent(version -> accepted.removeIf(version::equals));
         List<Version> best = accepted.stream()
                 .filter(one -> accepted.stream().noneMatch(other -> beats(student, other, one)))
                 .filter(one -> doubted.stream().noneMatch(other -> gains(student, other, one)))
@@ -95,18 +94,27 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     /** The commits that leave no mark if they would gain. */
     private List<Version> doubted(Student student) {
         Team team = student.team;
-        if (hasCodeBeyondDays(student)) {
-            return List.of(new Version(team.last().score(), student.days.orElseThrow()));
-        }
+        Optional<Integer> mostDays =
+                team.members().stream().flatMap(member -> member.days.stream()).max(Comparator.naturalOrder());
         NavigableMap<Integer, Version> lastOfDay = new TreeMap<>();
         for (Rebase rebase : team.rebases()) {
             int day = dayOf(team, rebase.written());
-            if (day <= daysAllowed() && dayOf(team, rebase.commit().time()) > daysAllowed()) {
-                lastOfDay.put(day, new Version(rebase.commit().score(), day));
+            int dayInGit = dayOf(team, rebase.commit().time());
+            boolean isAcceptedByDays = mostDays.filter(most -> dayInGit <= most
+                            || rebase.commit().score() == team.last().score())
+                    .isPresent();
+            if (day <= daysAllowed() && dayInGit > daysAllowed() && !isAcceptedByDays) {
+                lastOfDay.put(day, new Version(rebase.commit().score(), Math.min(day, student.days.orElse(day))));
             }
         }
-        boolean isDecided = team.members().stream().anyMatch(member -> member.days.isPresent());
-        return isDecided ? List.of() : List.copyOf(lastOfDay.values());
+        return Stream.concat(lastOfDay.values().stream(), beyondDays(student).stream())
+                .toList();
+    }
+
+    private Optional<Version> beyondDays(Student student) {
+        return student.days
+                .filter(any -> hasCodeBeyondDays(student))
+                .map(days -> new Version(student.team.last().score(), days));
     }
 
     /** Whether only the learner's days accept the newest code, although other late work is accepted. */
