@@ -96,7 +96,7 @@ class LabUpdateTest {
                         TESTS.formatted("@Test void van() { Toll.of(5); }").replace("1, 2", "1, 2, 3"));
 
         assertThat(update("own", Optional.empty(), ""))
-                .contains("toll.van earns nothing")
+                .contains("toll.van earns nothing", "toll.broken. To count it, delete it from leftOut")
                 .containsPattern("toll.bus +4.6 +hidden");
         assertThat(lab.resolve("lab.yaml"))
                 .content()

@@ -104,6 +104,11 @@ final class EarlierLab {
         return checks;
     }
 
+    /** The ids of the tests that did not count, by the teacher's choice or the import's. */
+    List<String> leftOut() {
+        return imported.texts("leftOut");
+    }
+
     boolean hasTest(ExerciseSource file, String method) {
         return items.keys().stream()
                 .filter(task ->

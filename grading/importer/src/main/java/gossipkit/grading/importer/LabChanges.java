@@ -11,10 +11,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
-/** Writes the part of the output of {@code lab import --update} that lists the changed files, checks and marking. */
-record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
+/**
+ * Writes the part of the output of {@code lab import --update} that lists the changed files, checks and marking.
+ *
+ * @param explained the ids of the tests for which the summary already says why they do not count
+ */
+record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks, Set<String> explained) {
 
     /** Compares the earlier lab with the one in {@code updated}, and names the backup. */
     String text(Path updated, Path backup) throws IOException {
@@ -33,6 +38,15 @@ record LabChanges(EarlierLab earlier, LabDraft draft, CheckCatalogue checks) {
         if (!now.equals(before)) {
             lines.add(note("New pass mark", now + " instead of " + before));
         }
+        earlier.leftOut().stream()
+                .filter(id -> !explained.contains(id) && checks.check(id).isEmpty())
+                .forEach(id -> lines.add(note(
+                        "Still left out", id + ". To count it, delete it from leftOut in lab.yaml, and update again")));
+        draft.roles()
+                .stillGiven()
+                .forEach(file -> lines.add(note(
+                        "Still given",
+                        file.path() + " is tested, but was given so far. --class makes learners write it")));
         draft.roles()
                 .hints()
                 .overruled()

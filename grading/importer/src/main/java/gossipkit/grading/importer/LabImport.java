@@ -105,7 +105,12 @@ public final class LabImport {
             }
             String text = earlier.exists()
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + contents + "\n"
-                            + new LabChanges(earlier, draft, summary.checks()).text(staging, backups.newest())
+                            + new LabChanges(
+                                            earlier,
+                                            draft,
+                                            summary.checks(),
+                                            summary.trial().leftOut().keySet())
+                                    .text(staging, backups.newest())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + contents;
             String lists = new HandoutSummary(draft).text();
             install(staging);

@@ -298,6 +298,14 @@ final class SourceRoles {
                         || folder.starter().stream().allMatch(folder::isTestCode));
     }
 
+    /** The classes that a first import would guess to be a task, and that only an earlier import has made given. */
+    List<ExerciseSource> stillGiven() {
+        return with(FileRole.GIVEN).stream()
+                .filter(one -> !exercise.isTestsOnly() && !earlier.hasNamedStarter() && testedClasses.contain(one))
+                .filter(one -> !isPublishedByOption(one) && !earlier.published().contains(one.path()))
+                .toList();
+    }
+
     boolean isPublishedByOption(ExerciseSource source) {
         return options.published().anyMatch(source::isNamed);
     }
