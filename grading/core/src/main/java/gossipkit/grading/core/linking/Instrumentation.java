@@ -1,7 +1,9 @@
 package gossipkit.grading.core.linking;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.remote.host.CountedClass;
+import gossipkit.grading.remote.host.NoRoomError;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.EqualsGuard;
@@ -12,6 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -85,7 +89,11 @@ public final class Instrumentation {
 
     /** Makes a test class report its calls to the {@link CallMeter}, and take its seeds from {@link CheckRunner}. */
     public static byte[] metered(byte[] classFile) {
-        return CountedClass.sparingLargeMethods(hasRoom -> metered(classFile, hasRoom));
+        try {
+            return CountedClass.sparingLargeMethods(hasRoom -> metered(classFile, hasRoom));
+        } catch (MethodTooLargeException | ClassTooLargeException e) {
+            throw new GraderFault(new NoRoomError(e).getMessage(), e);
+        }
     }
 
     private static byte[] metered(byte[] classFile, Predicate<MethodNode> hasRoom) {
@@ -96,7 +104,9 @@ public final class Instrumentation {
                     Optional.ofNullable(method.visibleAnnotations)
                             .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
                     reportCalls(method.instructions, type.sourceFile, hasRoom.test(method));
-                    if (isTest(method)) {
+                    if (!hasRoom.test(method)) {
+                        method.instructions.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "liftSteps", "()V"));
+                    } else if (isTest(method)) {
                         reportEntryAndExit(method.instructions);
                     }
                 }));

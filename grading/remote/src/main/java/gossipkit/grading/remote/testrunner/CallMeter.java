@@ -72,6 +72,13 @@ public final class CallMeter {
                 current.limits.grading().map(CallLimits.Grading::timeoutMillis).orElse(0L)));
     }
 
+    /** A test's method that is too large to report its calls calls this first. Its calls share one budget. */
+    public static void liftSteps() {
+        if (current.stopped().isEmpty()) {
+            Steps.limit(Long.MAX_VALUE / 2);
+        }
+    }
+
     /** A test method calls this before it returns. */
     public static void endMethod() {
         current.switchScope(null);
