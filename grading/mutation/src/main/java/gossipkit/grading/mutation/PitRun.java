@@ -74,10 +74,9 @@ final class PitRun {
                 return mutation;
             }
             PitMutation judged = mutation.with(checking.analysis.judge(mutant(number), number));
-            if (!checks.lab().isImported() || !judged.isKilled()) {
+            if (!PitTarget.needsAllOutcomes(checks.lab()) || !judged.isKilled()) {
                 return judged;
             }
-            // An imported lab's weights are edited often. With all outcomes, no edit runs a mutant again.
             List<CheckInfo> reaching = checks.checks().stream()
                     .filter(checking.analysis.checksReaching(number)::contains)
                     .toList();

@@ -36,6 +36,11 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
                 kit.rootOf(lab)));
     }
 
+    /** An imported lab's weights are edited often. With the outcome of each test, no edit runs a mutant again. */
+    static boolean needsAllOutcomes(Lab lab) {
+        return lab.isImported();
+    }
+
     public static List<PitTarget> variants(Lab lab, KitFolder kit) {
         return Samples.variants(lab, kit, new Subjects(kit)).stream()
                 .map(sources -> new PitTarget(false, sources, kit.rootOf(lab)))

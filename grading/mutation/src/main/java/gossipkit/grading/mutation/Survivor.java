@@ -65,10 +65,15 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return !mutation.killedBy().isEmpty();
     }
 
+    /** The sentence for a mutant that fails those checks, and keeps its points and the pass. */
+    public static String failsAtNoCost(List<String> checks) {
+        return "It fails " + String.join(", ", checks) + ", at no cost in this course.";
+    }
+
     /** One sentence on whether the mutant was seen to behave differently from its original. */
     public String evidence() {
         if (isNoticed()) {
-            return "It fails " + String.join(", ", mutation.killedBy()) + ", at no cost in this course.";
+            return failsAtNoCost(mutation.killedBy());
         } else if (killer().isPresent()) {
             return "It answers a generated test differently.";
         } else if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
