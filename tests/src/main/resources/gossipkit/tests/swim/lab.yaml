@@ -1750,6 +1750,12 @@ page:
         - A member that has restarted may have another address than the one in your view.
         - Send an Ack to the parameter from of handleMessage. For a PingReq, store that address until the target
           answers.
+    ping_ack.a-message-is-both-merged-and-answered:
+      says: First merges the claims of every message
+      hints:
+        - Does this call merge the claims, return their reports, and send its usual answer too?
+        - Look for a branch that returns before the merge, or that returns a new list without the reports of the merge.
+        - Begin handleMessage with one list of actions and the merge. Let each branch add to that list, and return it.
     ping_ack.a-relay-forwards-the-ack:
       says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
         the target as from
@@ -1758,6 +1764,12 @@ page:
         - Your own Ping has a seq of yours. The forwarded Ack has the seq of the PingReq, and the target's id as from.
         - Store the requester's address and seq under your new seq. When the Ack with your seq comes, send Ack(theirSeq,
           target).
+    ping_ack.a-relay-merges-before-it-pings:
+      says: First merges the claims of every message
+      hints:
+        - The PingReq brings a claim about its target. Does your class know that claim when it looks the target up?
+        - That claim can make the target known or active, and can change its address.
+        - Merge all claims of the message. Only then read the target from the view.
     ping_ack.a-relayed-ping-has-a-new-seq:
       says: For each PingReq, pings an active target with a new seq
       hints:
@@ -1778,6 +1790,12 @@ page:
         - The wait is config.probeInterval(), not probeTimeout. The suspicion keeps the target's incarnation.
         - Set a timer of probeInterval with each Ping. If the probe is still open then, merge a SUSPECT claim at the
           same incarnation.
+    suspicion_timeout.each-silent-member-is-suspected:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - Several probes fail in a row. Does each make its own target SUSPECT?
+        - An earlier suspicion, of this member or another, changes nothing for a new probe. Nor does a lack of relays.
+        - Keep each probe under its seq, with the target's claim. Decide from that entry and the view alone.
     suspicion_timeout.an-ack-in-time-prevents-the-suspicion:
       says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
       hints:
@@ -1820,6 +1838,12 @@ page:
         - A relay is ALIVE, not SUSPECT, and neither you nor the target. If there are fewer than indirectProbes, ask
           them all.
         - List the candidates, shuffle the list, and ask the first config.indirectProbes() of them.
+    indirect_probe.the-suspicion-waits-for-the-relays:
+      says: If there is none, you may suspect at once
+      hints:
+        - Few members or none can be relays here. When does your class suspect the target?
+        - With one relay or more, the Ack has time until probeInterval. Without any, the target still becomes SUSPECT.
+        - At probeTimeout, ask as many relays as there are, and leave the probe open for its timer of probeInterval.
     indirect_probe.the-relays-are-random:
       says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
       hints:
@@ -1863,6 +1887,19 @@ page:
         - Refute before you build the answer. Only a Ping and a SyncRequest get an answer anyway.
         - After a refutation, put your claim first into the Ack. If you send no Ack or Sync, send the sender a Gossip
           with it.
+    refutation.an-accusation-does-not-cut-the-message-short:
+      says: First merges the claims of every message
+      hints:
+        - This message has a claim about you. Are its other claims merged and reported, and does it get its usual
+          answer?
+        - Look for a return or a break where you refute, and where you ignore an old claim about yourself.
+        - In the loop over the claims, only note that you have refuted. Send the answer after the loop.
+    refutation.a-refutation-ends-no-ping:
+      says: Refutes a claim that you are SUSPECT, DEAD or LEFT
+      hints:
+        - Your class refutes while Pings are open. Does each still end with its Ack, or with its timer?
+        - An Ack that accuses you answers its Ping all the same. A refutation changes your own claim, and nothing else.
+        - Handle the Ack whether or not you have refuted, and leave your open probes and relays alone when you refute.
     refutation.a-refutation-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -1879,6 +1916,12 @@ page:
           same member.
         - Keep a map from each member to the number of sends. Put 0 when you store a claim, and fill each Ping with the
           lowest counts.
+    refutation.each-ping-carries-news:
+      says: Each Ping carries queued claims
+      hints:
+        - Does this Ping carry the queue?
+        - A Ping that you relay and a Ping to a suspect carry it too.
+        - Build all Pings in one method, which fills them from the queue.
     refutation.a-new-member-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -1902,11 +1945,12 @@ page:
     dead_transition.a-suspect-dies-on-time:
       says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
       hints:
-        - How long is your timer, and what do you store and report when it fires?
+        - How long does your suspicion last, and what do you store and report at its end? A timer or the next tick may
+          end it.
         - n counts yourself and the ALIVE and SUSPECT others. L(n) is 2 for n = 2 or 3, 3 for n = 4 to 7, and 4 for n =
           8 to 15.
-        - L(n) is 32 - Integer.numberOfLeadingZeros(n). When the timer fires, merge a DEAD claim at the incarnation of
-          the suspicion.
+        - L(n) is 32 - Integer.numberOfLeadingZeros(n). At the end, merge a DEAD claim at the incarnation of the
+          suspicion.
     dead_transition.an-old-timer-does-nothing:
       says: The timer of an earlier suspicion must not end a later one
       hints:
@@ -1922,6 +1966,12 @@ page:
         - A suspicion at a higher incarnation is a new one. Count n after you have stored the claim.
         - Start the timer where you store a SUSPECT claim, and put the member and the incarnation into what the timer
           remembers.
+    dead_transition.each-suspicion-runs-on-its-own:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
+      hints:
+        - Two members are suspects at once. Does each have its own time?
+        - Look for one field or one timer name that all suspicions share. Another member's refutation ends no suspicion.
+        - Keep the suspicions in a map, and let each timer or deadline know its member and incarnation.
     dead_transition.nothing-but-a-refutation-delays-the-death:
       says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
       hints:
@@ -1940,6 +1990,12 @@ page:
       hints:
         - When do you remove a DEAD member from the view, and from which moment do you count?
         - The time is config.deadRetention(), from the member's death. When you forget it, remove it from the queue too.
+        - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
+    dead_transition.an-earlier-death-is-over:
+      says: Remember the dead for deadRetention
+      hints:
+        - This member has come back since its first death. Why is it removed from the view?
+        - Only a member that is still gone may be forgotten, and the time counts from its last death.
         - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
     dead_transition.each-ping-and-ack-tells-the-suspect:
       says: Put a suspicion into each Ping and Ack to the suspect, relayed ones too, so that it can refute
@@ -1962,6 +2018,12 @@ page:
         - A new pair joins the earlier ones, and a repeated key gets the new value. A refutation keeps your metadata.
         - Copy your metadata into a new map, put the pair, and store your entry with that map and your incarnation plus
           1.
+    metadata_propagation.each-message-has-your-newest-claim:
+      says: updateMetadata stores the pair, raises your incarnation
+      hints:
+        - Why does this message carry another claim about you than the one in your view?
+        - Look for a claim that you have built earlier and kept, or that you build without your metadata.
+        - Take your claim from your own entry in the view whenever you send it.
     metadata_propagation.new-metadata-is-announced:
       says: sends your claim in a Gossip to fanout random active others
       hints:
@@ -1975,6 +2037,12 @@ page:
         - Draw from the given random for each announcement.
         - Shuffle the candidates with Collections.shuffle(list, new Random(random.nextLong())) before you take the first
           ones.
+    metadata_propagation.new-metadata-ends-no-wait:
+      says: updateMetadata stores the pair, raises your incarnation
+      hints:
+        - A probe, a relayed Ping and a suspicion are open during updateMetadata. Does each still end as usual?
+        - They belong to other members, and do not depend on your own incarnation.
+        - In updateMetadata, change only your own entry and its place in the queue.
     metadata_propagation.new-metadata-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A member that a check plays itself: its name, its address, and what it says.
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 public record Peer(MemberId id, Address address) {
 
     private static final int NUMBER_MAX = 1_100;
+    private static final int WITH_SEPARATORS_MAX = 40;
     private static final int HOSTS_OF_NETWORK = 256;
     private static final int PORT = 7946;
     private static final int FIRST_OTHER_PORT = 8000;
@@ -52,6 +54,13 @@ public record Peer(MemberId id, Address address) {
         Address address =
                 place < AWKWARD_ADDRESSES.size() ? AWKWARD_ADDRESSES.get(place) : new Address("fd00::" + place, PORT);
         return new Peer(new MemberId(Awkward.NAMES.get(place)), address);
+    }
+
+    /** Another peer for that number, 2 to 40, whose name holds separators such as {@code -} and {@code :}. */
+    @API(status = API.Status.INTERNAL)
+    public static Peer withSeparators(int number) {
+        String name = number % 2 == 0 ? "db@" + number + "/eu|1#a" : "web-" + number + ".eu_1:80";
+        return new Peer(new MemberId(name), new Address("10.1.0." + number, PORT));
     }
 
     /** The peers that have a line break of Unicode in their names. */
@@ -165,6 +174,9 @@ public record Peer(MemberId id, Address address) {
             numbers(1, NUMBER_MAX).forEach(Directory::add);
             IntStream.range(0, Awkward.NAMES.size()).mapToObj(Peer::awkward).forEach(Directory::add);
             withLineBreaks().forEach(Directory::add);
+            IntStream.rangeClosed(2, WITH_SEPARATORS_MAX)
+                    .mapToObj(Peer::withSeparators)
+                    .forEach(Directory::add);
         }
 
         private static void add(Peer peer) {

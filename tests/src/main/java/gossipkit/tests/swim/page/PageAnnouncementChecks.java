@@ -1,16 +1,19 @@
 package gossipkit.tests.swim.page;
 
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.LEFT;
+import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE3;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
+import static gossipkit.tests.swim.page.Steps.expectAck;
+import static gossipkit.tests.swim.page.Steps.expectPingsToOutlast;
+import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.expectToSpread;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
 import static gossipkit.tests.swim.page.Steps.names;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,13 +30,15 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -45,172 +50,262 @@ import org.apiguardian.api.API;
 @Checks(builtIn = true)
 public class PageAnnouncementChecks {
 
-    /** The third call repeats a key. Each is followed by an accusation, whose refutation must keep the metadata. */
+    /** The third call repeats a key, and the fourth a pair. Each is followed by an accusation. */
     @Example
     @Check(task = "metadata_propagation", rules = "K1")
     void thePairIsStoredAtAHigherIncarnation() {
-        SoloMember member = member(8, DEFAULTS, 3);
-        Map<String, String> stored = new TreeMap<>();
+        play(8, DEFAULTS, 3, scene -> {
+            SoloMember member = scene.member;
+            Map<String, String> stored = new TreeMap<>();
 
-        for (String key : List.of("role", "zone", "role")) {
-            long before = member.incarnation();
-            stored.put(key, "value" + before);
-            member.updateMetadata(key, "value" + before);
-            assertThat(member.incarnation()).as("its incarnation").isGreaterThan(before);
-            expect("its metadata", member.metadata(NODE1)).isEqualTo(stored);
-            hear(member, NODE1.suspect(member.incarnation()));
-            expect("its metadata after a refutation", member.metadata(NODE1)).isEqualTo(stored);
-        }
+            for (String pair : List.of("role=cache", "zone=eu", "role=leader", "role=leader")) {
+                String[] parts = pair.split("=");
+                long before = member.incarnation();
+                stored.put(parts[0], parts[1]);
+                scene.call(self -> self.updateMetadata(parts[0], parts[1]));
+                assertThat(member.incarnation()).as("its incarnation").isGreaterThan(before);
+                expect("its metadata", member.metadata(NODE1)).isEqualTo(stored);
+                scene.hear(member.accusation());
+                expect("its metadata after a refutation", member.metadata(NODE1))
+                        .isEqualTo(stored);
+            }
+        });
+    }
+
+    @Property(tries = 9)
+    @Check(task = "metadata_propagation", rules = "K1")
+    void eachMessageHasYourNewestClaim(@ForAll Kind message) {
+        play(8, PATIENT, 4, scene -> {
+            scene.watch((handled, actions) -> actions.claimsAbout(NODE1)
+                    .forEach(sent ->
+                            expect("the claim about node1 in a message", sent).isEqualTo(ownClaim(scene))));
+
+            for (String key : List.of("role", "zone")) {
+                scene.call(member -> member.updateMetadata(key, "new"));
+                message.send(scene, scene.node2, scene.member.accusation());
+                scene.call(member -> member.bootstrap(List.of(scene.node3.address())));
+                scene.answeredTick();
+            }
+        });
     }
 
     @Property(tries = 20)
     @Check(task = "metadata_propagation", rules = "G4")
     void newMetadataIsAnnounced(
             @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 3, max = 12) int members) {
-        SoloMember member = amongAllStates(8, fanout, members);
-
-        expectAnnouncement(member.updateMetadata("role", "leader"), member, members);
+        amongAllStates(8, fanout, members, scene -> {
+            expectAnnouncement(scene.call(member -> member.updateMetadata("role", "leader")), scene, members);
+            expectAnnouncement(scene.call(member -> member.updateMetadata("zone", "eu")), scene, members);
+        });
     }
 
     /** Each of 6 members is missed with a chance of 0.5^50. */
     @Example
-    @Check(task = "metadata_propagation", rules = "G4", falseAlarm = 1e-14)
+    @Check(task = "metadata_propagation", rules = "G4", falseAlarm = 2e-14)
     void theReceiversAreRandom() {
-        SoloMember member = member(8, DEFAULTS, 7);
-        Set<String> told = new TreeSet<>();
+        play(8, DEFAULTS, 7, scene -> {
+            Set<String> told = new TreeSet<>();
 
-        for (int update = 0; update < 50; update++) {
-            told.addAll(member.updateMetadata("count", "" + update).receivers(Gossip.class));
-        }
+            for (int update = 0; update < 50; update++) {
+                String value = Integer.toString(update);
+                told.addAll(scene.call(member -> member.updateMetadata("count", value))
+                        .receivers(Gossip.class));
+            }
 
-        expect("the members that got one of 50 announcements", List.copyOf(told))
-                .isEqualTo(names(Peer.numbers(2, 7)));
+            expect("the members that got one of 50 announcements", List.copyOf(told))
+                    .isEqualTo(names(scene.peers(2, 7)));
+        });
     }
 
-    @Property(tries = 2)
+    @Example
     @Check(task = "metadata_propagation", rules = "K1")
-    void newMetadataIsPassedOn(@ForAll boolean isAlone) {
-        SoloMember member = isAlone ? SoloMember.start().forTask(8) : member(8, DEFAULTS, 5);
+    void newMetadataEndsNoWait() {
+        play(8, DEFAULTS, 4, scene -> {
+            Peer suspect = scene.peer(5);
 
-        member.updateMetadata("role", "leader");
-        MemberUpdate claim = ownClaim(member);
-        member.learns(Peer.numbers(2, 5));
+            expectPingsToOutlast(scene, () -> {
+                scene.hear(suspect.suspect(0));
+                scene.call(member -> member.updateMetadata("role", "leader"));
+            });
+            scene.answeredTicks(10);
 
-        expectToSpread(member, claim);
+            expectState(scene, suspect, DEAD, "after 11 periods");
+        });
     }
 
-    @Property(tries = 12)
-    @Check(task = "metadata_propagation", rules = "G2")
-    void newsThatDoesNotFitWaits(
-            @ForAll @IntRange(min = 1, max = 3) int maxPiggyback, @ForAll @IntRange(min = 2, max = 5) int subject) {
-        SoloMember member = member(8, PATIENT.withMaxPiggyback(maxPiggyback), 5);
+    /** Its earlier claim may have left the queue. */
+    @Property(tries = 4)
+    @Check(task = "metadata_propagation", rules = "K1")
+    void newMetadataIsPassedOn(@ForAll boolean isAlone, @ForAll boolean isSecond) {
+        play(8, DEFAULTS, isAlone ? 1 : 5, scene -> {
+            if (isSecond) {
+                scene.call(member -> member.updateMetadata("zone", "eu"));
+                scene.answeredTicks(12);
+            }
 
-        expectToSpread(member, Peer.number(subject).alive(0));
+            scene.call(member -> member.updateMetadata("role", "leader"));
+            scene.call(member -> member.learns(scene.peers(2, 5)));
+
+            expectToSpread(scene, ownClaim(scene));
+        });
+    }
+
+    @Property(tries = 3)
+    @Check(task = "metadata_propagation", rules = "G2")
+    void newsThatDoesNotFitWaits(@ForAll @IntRange(min = 1, max = 3) int maxPiggyback) {
+        play(
+                8,
+                PATIENT.withMaxPiggyback(maxPiggyback),
+                5,
+                scene -> expectToSpread(scene, Peer.claims(scene.peers(2, 5), ALIVE, 0)));
     }
 
     /**
      * node3's death replaces a queued claim. Each Ping from node2 repeats it, which changes nothing, and so is no news.
-     * The page does not forbid telling a receiver what you believe of it.
+     * The page forbids neither telling a receiver what you believe of it, nor adding your own claim.
      */
-    @Property(tries = 4)
+    @Property(tries = 8)
     @Check(task = "metadata_propagation", rules = "G2")
-    void aClaimIsDroppedAfterItsSends(@ForAll @IntRange(min = 2, max = 5) int activeMembers) {
-        SoloMember member = member(8, DEFAULTS.withDeadRetention(Duration.ofHours(1)), activeMembers + 1);
-        member.answeredTick();
-        Actions actions = hear(member, NODE3.dead(0));
+    void aClaimIsDroppedAfterItsSends(
+            @ForAll @IntRange(min = 2, max = 5) int activeMembers, @ForAll boolean node2IsSuspect) {
+        play(8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
+            MemberUpdate death = scene.node3.dead(0);
+            scene.hear(scene.node2.claim(node2IsSuspect ? SUSPECT : ALIVE, 0));
+            scene.answeredTick();
+            List<Send> sends = new ArrayList<>();
+            scene.watch((message, actions) -> sends.addAll(actions.sends()));
+            scene.hear(death);
 
-        for (int seq = 0; seq < 60; seq++) {
-            actions = actions.and(member.answeredTick()).and(member.receive(NODE2, NODE2.ping(seq, NODE3.dead(0))));
-        }
+            for (int seq = 0; seq < 100; seq++) {
+                scene.answeredTick();
+                scene.receive(scene.node2, scene.node2.ping(seq, death));
+                scene.dismissCompany();
+            }
 
-        int sends = Collections.frequency(actions.claimsAbout(NODE3), NODE3.dead(0));
-        expect("the number of messages with node3 DEAD@0", sends).isEqualTo(3 * Active.sizeFactor(activeMembers - 1));
-        for (Send send : member.answeredTick().sends()) {
-            List<MemberUpdate> news = send.message().updates().stream()
-                    .filter(claim -> !claim.address().equals(send.to()))
-                    .toList();
-            expect("the news in a message after 60 quiet periods", news).isEmpty();
-        }
+            sends.removeIf(send -> !send.message().updates().contains(death));
+            int told = (int) sends.stream()
+                    .filter(send -> send.to().equals(death.address()))
+                    .count();
+            int due = 3 * Active.sizeFactor(activeMembers - 1);
+            if (sends.size() < due || sends.size() - told > due) {
+                expect("the number of messages with " + Wording.of(death), sends.size())
+                        .isEqualTo(due);
+            }
+            for (Send send : scene.answeredTick().sends()) {
+                List<MemberUpdate> news = send.message().updates().stream()
+                        .filter(claim -> !claim.address().equals(send.to())
+                                && !claim.id().equals(NODE1.id()))
+                        .toList();
+                expect("the news in a message after 100 quiet periods", news).isEmpty();
+            }
+        });
     }
 
     @Property(tries = 20)
     @Check(task = "leave", rules = "L1")
     void leavingIsAnnounced(
-            @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 3, max = 12) int members) {
-        SoloMember member = amongAllStates(9, fanout, members);
+            @ForAll @IntRange(min = 1, max = 5) int fanout,
+            @ForAll @IntRange(min = 3, max = 12) int members,
+            @ForAll boolean hasRefuted) {
+        amongAllStates(9, fanout, members, scene -> {
+            if (hasRefuted) {
+                scene.hear(NODE1.suspect(2));
+            }
+            long before = scene.member.incarnation();
 
-        Actions actions = member.leave();
+            Actions actions = scene.call(SoloMember::leave);
 
-        expect("its own state", member.state(NODE1)).isEqualTo(LEFT);
-        assertThat(member.incarnation()).as("its incarnation").isPositive();
-        expectAnnouncement(actions, member, members);
+            expectState(scene, NODE1, LEFT, "after leave");
+            assertThat(scene.member.incarnation()).as("its incarnation").isGreaterThan(before);
+            expectAnnouncement(actions, scene, members);
+        });
     }
 
+    /** A probe and a suspicion are open when it leaves, and a member joins afterwards. */
     @Example
     @Check(task = "leave", rules = "L2")
     void afterLeavingTicksDoNothing() {
-        SoloMember member = member(9, DEFAULTS, 4);
-        member.leave();
+        play(9, DEFAULTS, 4, scene -> {
+            scene.nextTick();
+            scene.hear(scene.node4.suspect(0));
+            scene.call(SoloMember::leave);
+            scene.hear(scene.peer(5).alive(0));
 
-        for (int period = 0; period < 3; period++) {
-            expect("the messages of a tick", member.nextTick().sends()).isEmpty();
-        }
+            for (int period = 0; period < 10; period++) {
+                scene.untilTick();
+                Actions tick = scene.tick();
+                expect("the messages of a tick", tick.sends()).isEmpty();
+                expect("the reports of a tick", tick.changes()).isEmpty();
+            }
+        });
     }
 
-    /** The claim leaves the queue during these Pings. */
-    @Example
+    /** The claim competes with other news, and leaves the queue during these Pings. */
+    @Property(tries = 5)
     @Check(task = "leave", rules = "L2")
-    void afterLeavingEachAckSaysSo() {
-        SoloMember member = member(9, DEFAULTS, 4);
-        member.leave();
-        MemberUpdate left = ownClaim(member);
+    void afterLeavingEachAckSaysSo(@ForAll Sender sender) {
+        play(9, PATIENT.withMaxPiggyback(2), 4, scene -> {
+            Peer peer = sender.in(scene);
+            scene.call(SoloMember::leave);
 
-        for (int seq = 0; seq < 20; seq++) {
-            Actions answer = member.receive(NODE2, NODE2.ping(seq));
-            expect("the receivers of an Ack", answer.receivers(Ack.class)).isEqualTo(List.of("node2"));
-            expect("the claims in the Ack", answer.messages(Ack.class).get(0).updates())
-                    .contains(left);
-        }
+            for (int seq = 0; seq < 30; seq++) {
+                Actions answer =
+                        scene.receive(peer, peer.ping(seq, seq % 3 == 0 ? NODE1.suspect(0) : scene.node3.alive(seq)));
+                expectAck(answer, peer, NODE1.ack(seq));
+                expect(
+                                "the claims in the Ack",
+                                answer.messages(Ack.class).get(0).updates())
+                        .contains(ownClaim(scene));
+            }
+        });
     }
 
-    @Property(tries = 40)
+    /** Its refutation is still queued when it leaves at incarnation 2. */
+    @Property(tries = 60)
     @Check(task = "leave", rules = "L2")
     void whoHasLeftIsNeverAlive(
-            @ForAll Kind message, @ForAll MemberState state, @ForAll @IntRange(max = 3) int incarnation) {
-        SoloMember member = member(9, DEFAULTS, 4);
-        member.leave();
+            @ForAll Kind message, @ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int incarnation) {
+        play(9, DEFAULTS, 4, scene -> {
+            scene.hear(NODE1.suspect(0));
+            scene.call(SoloMember::leave);
+            scene.watch((handled, actions) -> actions.claimsAbout(NODE1)
+                    .forEach(claim ->
+                            expect("the state that it claims", claim.state()).isEqualTo(LEFT)));
 
-        Actions actions = member.receive(NODE2, message.with(NODE1.claim(state, incarnation)))
-                .and(member.updateMetadata("role", "leader"))
-                .and(member.bootstrap(List.of(NODE3.address())))
-                .and(member.receive(NODE3, NODE3.ping(7)));
+            message.send(scene, scene.node2, NODE1.claim(state, incarnation));
+            // A course may drop task 8.
+            Actions.ifWritten(() -> scene.call(member -> member.updateMetadata("role", "leader")));
+            scene.call(member -> member.bootstrap(List.of(scene.node3.address())));
+            Kind.PING.send(scene, scene.node3);
 
-        expect("its own state", member.state(NODE1)).isEqualTo(LEFT);
-        for (MemberUpdate claim : actions.claimsAbout(NODE1)) {
-            expect("the state that it claims", claim.state()).isEqualTo(LEFT);
-        }
+            expectState(scene, NODE1, LEFT, "in the end");
+        });
     }
 
-    /** node3 is SUSPECT, and so active. Two more members have gone. */
-    private static SoloMember amongAllStates(int task, int fanout, int members) {
-        SoloMember member = member(task, DEFAULTS.withFanout(fanout), members);
-        hear(member, NODE3.suspect(0), Peer.number(30).dead(0), Peer.number(31).left(0));
-        return member;
+    /** node3 is SUSPECT, and so active. Two more members have gone. The queue has more claims than a message. */
+    private static void amongAllStates(int task, int fanout, int members, Consumer<Scene> property) {
+        play(task, DEFAULTS.withFanout(fanout).withMaxPiggyback(3), members, scene -> {
+            scene.hear(
+                    scene.node3.suspect(0),
+                    scene.peer(30).dead(0),
+                    scene.peer(31).left(0));
+            property.accept(scene);
+        });
     }
 
-    private static void expectAnnouncement(Actions actions, SoloMember member, int members) {
-        List<String> active = names(Peer.numbers(2, members));
+    private static void expectAnnouncement(Actions actions, Scene scene, int members) {
+        List<String> active = names(scene.peers(2, members));
         expectChoice(
                 "receivers of Gossip",
                 actions.receivers(Gossip.class),
-                member.config().fanout(),
+                scene.member.config().fanout(),
                 active);
         for (Gossip gossip : actions.messages(Gossip.class)) {
-            expect("the claims in the Gossip", gossip.updates()).contains(ownClaim(member));
+            expect("the claims in the Gossip", gossip.updates()).contains(ownClaim(scene));
         }
     }
 
-    private static MemberUpdate ownClaim(SoloMember member) {
-        return Demands.demandPresent("V1.sorted-by-id", "node1 in its own view", member.ownClaim());
+    private static MemberUpdate ownClaim(Scene scene) {
+        return Demands.demandPresent("V1.sorted-by-id", "node1 in its own view", scene.member.ownClaim());
     }
 }

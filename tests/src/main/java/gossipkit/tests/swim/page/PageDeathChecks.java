@@ -1,18 +1,18 @@
 package gossipkit.tests.swim.page;
 
+import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE3;
+import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
-import static gossipkit.tests.swim.page.Steps.claimAbout;
 import static gossipkit.tests.swim.page.Steps.claimsTo;
+import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.expectToSpread;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
 import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
@@ -22,13 +22,13 @@ import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
-import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
 import java.util.List;
@@ -50,135 +50,213 @@ public class PageDeathChecks {
     void aSuspectDiesOnTime(
             @ForAll @IntRange(min = 3, max = 17) int members, @ForAll @IntRange(min = 1, max = 6) int multiplier) {
         GossipConfig config = DEFAULTS.withProbeTimeout(Duration.ofMillis(300)).withSuspicionMultiplier(multiplier);
-        SoloMember member = member(7, config, members);
-        hear(member, Peer.number(20).dead(0), Peer.number(21).left(0));
-        Peer suspect = pingIn(member.tick()).target();
+        play(7, config, members, scene -> {
+            scene.hear(scene.peer(20).dead(0), scene.peer(21).left(0));
+            Peer suspect = pingIn(scene.nextTick()).target();
 
-        member.answeredTick();
+            scene.answeredTick();
 
-        expectDeathAfter(Active.suspicionTime(config, members - 1), member, suspect, 0);
+            expectDeath(scene, suspect.dead(0), scene.member.now(), members);
+        });
     }
 
-    @Property(tries = 30)
+    /** node3 may have refuted a suspicion before. */
+    @Property(tries = 56)
     @Check(rules = "T2")
     void aSuspicionThatYouHearOfEndsToo(
-            @ForAll @IntRange(min = 3, max = 9) int members, @ForAll MemberState stateBefore) {
-        SoloMember member = member(7, DEFAULTS, members);
-        hear(member, NODE3.claim(stateBefore, 0));
-        member.advance(DEFAULTS.probeTimeout());
+            @ForAll @IntRange(min = 3, max = 9) int members,
+            @ForAll MemberState stateBefore,
+            @ForAll boolean wasSuspect) {
+        play(7, DEFAULTS, members, scene -> {
+            scene.hear(scene.node3.claim(wasSuspect ? SUSPECT : ALIVE, 0));
+            scene.hear(scene.node3.claim(stateBefore, 1));
+            scene.pass(DEFAULTS.probeTimeout());
 
-        hear(member, NODE3.suspect(1));
+            scene.hear(scene.node3.suspect(2));
 
-        expectDeathAfter(Active.suspicionTime(DEFAULTS, members - 1), member, NODE3, 1);
+            expectDeath(scene, scene.node3.dead(2), scene.member.now(), members);
+        });
+    }
+
+    /** The second suspect may be new to node1. With five to seven members, L(n) stays the same throughout. */
+    @Property(tries = 12)
+    @Check(rules = "T2")
+    void eachSuspicionRunsOnItsOwn(
+            @ForAll @IntRange(max = 2) int gap, @ForAll boolean secondIsNew, @ForAll boolean firstRefutes) {
+        play(7, DEFAULTS, 6, scene -> {
+            Peer second = secondIsNew ? scene.peer(7) : scene.node4;
+            Duration secondBegins = Duration.ofMillis(1500L * gap);
+            scene.hear(scene.node3.suspect(0));
+            scene.pass(secondBegins);
+            scene.hear(second.suspect(0), NODE1.suspect(0));
+
+            if (firstRefutes) {
+                scene.hear(scene.node3.alive(1));
+            } else if (gap > 0) {
+                expectDeath(scene, scene.node3.dead(0), Duration.ZERO, 6);
+            }
+
+            expectDeath(scene, second.dead(0), secondBegins, 6);
+            expectState(scene, scene.node3, firstRefutes ? ALIVE : DEAD, "in the end");
+        });
     }
 
     /** node2 repeats the suspicion in each period, and node3 leaves its Pings unanswered. */
     @Example
     @Check(rules = "T4")
     void nothingButARefutationDelaysTheDeath() {
-        SoloMember member = member(7, DEFAULTS, 3);
-        Duration time = Active.suspicionTime(DEFAULTS, 2);
+        play(7, DEFAULTS, 3, scene -> {
+            while (scene.member.now().compareTo(Active.suspicionTime(DEFAULTS, 2)) <= 0) {
+                scene.hear(scene.node3.suspect(0));
+                Pinged.all(scene.nextTick())
+                        .filter(ping -> ping.target().equals(scene.node2))
+                        .forEach(ping -> scene.receive(scene.node2, ping.ack()));
+            }
 
-        do {
-            hear(member, NODE3.suspect(0));
-            Pinged.all(member.nextTick())
-                    .filter(ping -> ping.target().equals(NODE2))
-                    .forEach(ping -> member.receive(NODE2, ping.ack()));
-        } while (member.now().compareTo(time) < 0);
-
-        expect("the state of node3 after " + Wording.ofAny(time), member.state(NODE3))
-                .isEqualTo(DEAD);
+            expectState(scene, scene.node3, DEAD, "after " + Wording.ofAny(scene.member.now()));
+        });
     }
 
-    @Property(tries = 20)
+    /** node3 refutes, or makes a later claim without that. */
+    @Property(tries = 24)
     @Check(rules = "T3")
-    void anOldTimerDoesNothing(@ForAll MemberState later, @ForAll @IntRange(min = 1, max = 7000) int afterMillis) {
-        SoloMember member = member(7, DEFAULTS, 4);
-        hear(member, NODE3.suspect(0));
-        member.advance(Duration.ofMillis(afterMillis));
-        hear(member, NODE3.alive(1));
-        hear(member, NODE3.claim(later, 1));
+    void anOldTimerDoesNothing(
+            @ForAll MemberState later, @ForAll @IntRange(max = 2) int delay, @ForAll boolean refutesFirst) {
+        play(7, DEFAULTS, 4, scene -> {
+            scene.hear(scene.node3.suspect(0));
+            scene.pass(Duration.ofMillis(2 + 3400L * delay));
+            if (refutesFirst) {
+                scene.hear(scene.node3.alive(1));
+            }
+            MemberUpdate claim = scene.node3.claim(later, refutesFirst || Active.is(later) ? 1 : 0);
+            scene.hear(claim);
 
-        member.advance(Active.suspicionTime(DEFAULTS, 3).minus(MOMENT));
+            Actions actions = scene.pass(Active.suspicionTime(DEFAULTS, 3).minus(MOMENT));
 
-        expect("the claim about node3 after the first suspicion's time", claimAbout(NODE3, member))
-                .isEqualTo(NODE3.claim(later, 1));
+            expectInView(scene, claim);
+            expect("the reports after the first suspicion's time", actions.changes())
+                    .isEmpty();
+        });
     }
 
     @Example
     @Check(rules = "M4")
     void aDeathIsPassedOn() {
-        SoloMember member = member(7, DEFAULTS, 4);
-        hear(member, NODE3.suspect(0));
+        play(7, DEFAULTS, 4, scene -> {
+            scene.hear(scene.node3.suspect(0));
+            scene.pass(Active.suspicionTime(DEFAULTS, 3).minus(MOMENT));
 
-        member.advance(Active.suspicionTime(DEFAULTS, 3));
-
-        expect("the state of node3", member.state(NODE3)).isEqualTo(DEAD);
-        expectToSpread(member, NODE3.dead(0));
+            expectToSpread(scene, scene.node3.dead(0));
+        });
     }
 
     @Property(tries = 10)
     @Check(rules = "M6")
-    void theDeadAreRemembered(@ForAll @IntRange(min = 2, max = 90) int retentionSeconds) {
-        SoloMember member = member(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(retentionSeconds)), 4);
-        member.answeredTicks(5);
-        hear(member, NODE3.dead(0));
+    void theDeadAreRemembered(@ForAll @IntRange(min = 2, max = 90) int retentionSeconds, @ForAll boolean diesHere) {
+        play(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(retentionSeconds)), 4, scene -> {
+            scene.answeredTicks(5);
+            scene.hear(scene.node3.claim(diesHere ? SUSPECT : DEAD, 0));
+            scene.pass(diesHere ? Active.suspicionTime(DEFAULTS, 3).plus(MOMENT) : Duration.ZERO);
 
-        member.answeredTicks(retentionSeconds - 1);
-        hear(member, NODE3.alive(0));
+            scene.answeredTicks(retentionSeconds - 1);
+            scene.hear(scene.node3.alive(0));
 
-        expect("the state of node3", member.state(NODE3)).isEqualTo(DEAD);
-        // Now it may forget node3, which must not make it crash.
-        member.answeredTicks(3);
+            expectState(scene, scene.node3, DEAD, "just before deadRetention");
+            // Now it may forget node3, which must not make it crash.
+            scene.answeredTicks(3);
+        });
     }
 
-    /** The suspicion leaves the queue during these ticks, and competes with other news before that. */
-    @Property(tries = 12)
+    /** The time of the first death runs out, but not that of a second one. */
+    @Property(tries = 2)
+    @Check(rules = "M6")
+    void anEarlierDeathIsOver(@ForAll boolean diesAgain) {
+        play(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(10)), 4, scene -> {
+            scene.hear(scene.node3.dead(0));
+            scene.answeredTicks(6);
+            scene.hear(scene.node3.alive(1));
+            MemberUpdate claim = scene.node3.claim(diesAgain ? DEAD : ALIVE, 1);
+            scene.hear(claim);
+
+            scene.answeredTicks(8);
+
+            expectInView(scene, claim);
+        });
+    }
+
+    /** The two suspicions leave the queue during these ticks, and compete with other news before that. */
+    @Property(tries = 6)
     @Check(rules = "T6")
-    void eachPingAndAckTellsTheSuspect(@ForAll @IntRange(min = 3, max = 14) int members) {
-        SoloMember member = member(7, PATIENT.withMaxPiggyback(2), members);
-        hear(member, NODE3.suspect(0));
+    void eachPingAndAckTellsTheSuspect(@ForAll @IntRange(min = 4, max = 9) int members) {
+        play(7, PATIENT.withMaxPiggyback(2), members, scene -> {
+            List<Peer> suspects = scene.peers(3, 4);
+            scene.hear(Peer.claims(suspects, SUSPECT, 0));
+            scene.watch((message, actions) -> suspects.forEach(suspect -> expectSuspicionIn(actions, suspect)));
 
-        for (int period = 0; period < 4 * members; period++) {
-            expectSuspicionIn(member.answeredTick());
-        }
-        expectSuspicionIn(member.receive(NODE3, NODE3.ping(7)));
-        expectSuspicionIn(member.receive(NODE2, NODE2.pingReq(8, NODE3)));
-        Pinged relayed = pingIn(member.receive(NODE3, NODE3.pingReq(9, NODE2)));
-        expectSuspicionIn(member.receive(NODE2, relayed.ack()));
+            for (int round = 0; round < 2; round++) {
+                for (Peer suspect : suspects) {
+                    scene.receive(suspect, suspect.ping(7));
+                    scene.receive(suspect, suspect.ping(8, scene.member.accusation()));
+                    scene.receive(scene.node2, scene.node2.pingReq(9, suspect));
+                    Pinged relayed = pingIn(scene.receive(suspect, suspect.pingReq(10, scene.node2)));
+                    scene.receive(scene.node2, relayed.ack());
+                }
+                scene.answeredTicks(round == 0 ? 4 * members : 0);
+            }
+        });
     }
 
-    @Property(tries = 20)
+    /** The queue has more claims than a message. node3 makes its claim anew, perhaps from another address. */
+    @Property(tries = 12)
     @Check(rules = "T7")
-    void aDeadMemberIsToldSo(@ForAll @IntRange(max = 30) int periods, @ForAll boolean byPing) {
-        SoloMember member = member(7, DEFAULTS, 4);
-        hear(member, NODE3.dead(2));
-        member.answeredTicks(periods);
+    void aDeadMemberIsToldSo(
+            @ForAll @IntRange(max = 2) int quarterMinutes, @ForAll boolean byPing, @ForAll boolean hasMoved) {
+        play(7, DEFAULTS.withMaxPiggyback(2), 5, scene -> {
+            scene.hear(scene.node3.dead(2));
+            scene.answeredTicks(15 * quarterMinutes);
+            scene.receive(scene.node2, Peer.sync(Peer.claims(scene.peers(4, 9), ALIVE, 1)));
+            Peer back = hasMoved ? scene.node3.moved() : scene.node3;
 
-        Actions answer = member.receive(NODE3, byPing ? NODE3.ping(7) : NODE3.syncRequest(NODE3.alive(0)));
-
-        expect("the claims about node3 that it is sent", claimsTo(NODE3, NODE3, answer))
-                .contains(NODE3.dead(2));
+            for (int attempt = 0; attempt < 2; attempt++) {
+                Actions answer = (byPing ? Kind.PING : Kind.SYNC_REQUEST)
+                        .send(scene, back, back.alive(0))
+                        .answer();
+                expect("the claims about " + back + " that it is sent", claimsTo(back, back, answer))
+                        .contains(scene.node3.dead(2));
+            }
+        });
     }
 
-    private static void expectDeathAfter(Duration time, SoloMember member, Peer suspect, long incarnation) {
+    /** A timer may end the suspicion, or else the first tick after its time. */
+    private static void expectDeath(Scene scene, MemberUpdate death, Duration suspectedAt, int members) {
+        Duration time = Active.suspicionTime(scene.member.config(), members - 1);
+        Peer suspect = Peer.at(death.address()).orElseThrow();
         String end = Wording.ofAny(time) + " of suspicion";
-        member.advance(time.minus(MOMENT));
-        expect("the state of " + suspect + " just before " + end, member.state(suspect))
-                .isEqualTo(SUSPECT);
-        Actions actions = member.advance(MOMENT);
+        scene.pass(suspectedAt.plus(time).minus(MOMENT).minus(scene.member.now()));
+        expectState(scene, suspect, SUSPECT, "just before " + end);
 
-        expect("the claim about " + suspect + " after " + end, claimAbout(suspect, member))
-                .isEqualTo(suspect.dead(incarnation));
-        expect("the reports", actions.changes())
+        Actions actions = scene.pass(MOMENT.multipliedBy(2));
+        if (scene.member.state(suspect).equals(Optional.of(SUSPECT))) {
+            actions = actions.and(scene.answeredTick());
+        }
+
+        expectState(scene, suspect, DEAD, "after " + end + " and a tick");
+        expectInView(scene, death);
+        expect("the reports about " + suspect, reportsAbout(suspect, actions))
                 .isEqualTo(List.of(new MembershipChange(suspect.id(), Optional.of(SUSPECT), DEAD)));
     }
 
-    private static void expectSuspicionIn(Actions actions) {
-        for (GossipMessage message : actions.to(NODE3)) {
+    private static List<MembershipChange> reportsAbout(Peer peer, Actions actions) {
+        return actions.changes().stream()
+                .filter(change -> change.member().equals(peer.id()))
+                .toList();
+    }
+
+    private static void expectSuspicionIn(Actions actions, Peer suspect) {
+        for (GossipMessage message : actions.to(suspect)) {
             if (message instanceof Ping || message instanceof Ack) {
-                expect("the claims in " + Wording.nameOf(message) + " to node3", message.updates())
-                        .contains(NODE3.suspect(0));
+                expect("the claims in " + Wording.nameOf(message) + " to " + suspect, message.updates())
+                        .contains(suspect.suspect(0));
             }
         }
     }

@@ -1,21 +1,21 @@
 package gossipkit.tests.swim.page;
 
 import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE3;
 import static gossipkit.tests.swim.page.Steps.aboutNode1;
 import static gossipkit.tests.swim.page.Steps.claimsTo;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
@@ -27,8 +27,8 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
-import net.jqwik.api.Example;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -39,23 +39,23 @@ import org.apiguardian.api.API;
 @Checks(value = "fanout_limit", builtIn = true)
 public class PageLimitChecks {
 
-    @Property(tries = 20)
+    @Property(tries = 12)
     @Check(rules = "G3")
-    void noCallExceedsTheFanout(
-            @ForAll @IntRange(min = 1, max = 4) int fanout, @ForAll @IntRange(min = 3, max = 30) int members) {
-        afterEachCall(DEFAULTS.withFanout(fanout), members, actions -> {
+    void noCallExceedsTheFanout(@ForAll @IntRange(min = 1, max = 4) int fanout, @ForAll @IntRange(max = 2) int size) {
+        afterEachCall(DEFAULTS.withFanout(fanout), size, (handled, actions) -> {
+            boolean relays = handled.filter(PingReq.class::isInstance).isPresent();
             List<Send> counted = actions.sends().stream()
-                    .filter(send -> !(send.message() instanceof PingReq || send.message() instanceof SyncRequest))
+                    .filter(send -> counts(send.message(), relays))
                     .toList();
             assertThat(counted).as("messages in one call").hasSizeLessThanOrEqualTo(fanout);
         });
     }
 
-    @Property(tries = 20)
+    @Property(tries = 15)
     @Check(rules = "G1")
     void onlyASyncExceedsMaxPiggyback(
-            @ForAll @IntRange(min = 1, max = 5) int maxPiggyback, @ForAll @IntRange(min = 3, max = 30) int members) {
-        afterEachCall(DEFAULTS.withMaxPiggyback(maxPiggyback), members, actions -> {
+            @ForAll @IntRange(min = 1, max = 5) int maxPiggyback, @ForAll @IntRange(max = 2) int size) {
+        afterEachCall(DEFAULTS.withMaxPiggyback(maxPiggyback), size, (handled, actions) -> {
             for (GossipMessage message : actions.messages(GossipMessage.class)) {
                 if (!(message instanceof Sync)) {
                     assertThat(message.updates())
@@ -66,41 +66,52 @@ public class PageLimitChecks {
         });
     }
 
-    /** The Ack has room for one claim, and two are due: the refutation, and the suspicion of node2. */
-    @Example
+    /** The answer has room for one claim. Beside the refutation, the claim about the sender may be due. */
+    @Property(tries = 10)
     @Check(rules = "S2")
-    void aRefutationHasPriority() {
-        SoloMember member = member(10, DEFAULTS.withMaxPiggyback(1), 4);
-        member.receive(NODE3, Peer.gossip(NODE2.suspect(0)));
+    void aRefutationHasPriority(@ForAll Sender sender, @ForAll boolean byPing) {
+        play(10, DEFAULTS.withMaxPiggyback(1), 4, scene -> {
+            Peer peer = sender.in(scene);
 
-        Actions answer = member.receive(NODE2, NODE2.ping(7, NODE1.suspect(0)));
+            Actions answer = (byPing ? Kind.PING : Kind.GOSSIP)
+                    .send(scene, peer, NODE1.suspect(0))
+                    .answer();
 
-        expect("the claims about node1 that node2 is sent", claimsTo(NODE2, NODE1, answer))
-                .contains(aboutNode1(ALIVE, 1));
+            expect("the claims about node1 that " + peer + " is sent", claimsTo(peer, NODE1, answer))
+                    .contains(aboutNode1(ALIVE, 1));
+        });
     }
 
-    /** Makes each kind of call, and passes on what it returns. */
-    private static void afterEachCall(GossipConfig config, int members, Consumer<Actions> check) {
-        SoloMember member = SoloMember.start(config);
-        Peer stranger = Peer.number(40);
-        check.accept(member.learns(Peer.numbers(2, members)));
-        check.accept(member.bootstrap(List.of(NODE2.address())));
-        check.accept(member.tick());
-        check.accept(member.receive(stranger, stranger.ping(7)));
-        check.accept(hear(member, NODE2.suspect(0), NODE3.suspect(0)));
-        for (Kind message : Kind.values()) {
-            // A PingReq brings no accusation, because the relayed Ping may come on top of the fanout.
-            GossipMessage sent = message == Kind.PING_REQ ? message.with() : message.with(member.accusation());
-            check.accept(member.receive(NODE2, sent));
-        }
-        member.passUntil(Duration.ofSeconds(20), timer -> {
-            member.setClock(timer.due());
-            check.accept(member.fire(timer.name()));
+    private static boolean counts(GossipMessage message, boolean inAnswerToPingReq) {
+        boolean isRelayed = message instanceof Ack ack
+                ? !ack.from().equals(NODE1.id())
+                : message instanceof Ping && inAnswerToPingReq;
+        return !isRelayed && !(message instanceof PingReq) && !(message instanceof SyncRequest);
+    }
+
+    /** Makes each kind of call in a cluster of 3, 12 or 21, and passes on what it returns. */
+    private static void afterEachCall(
+            GossipConfig config, int size, BiConsumer<Optional<GossipMessage>, Actions> check) {
+        play(10, config, 1, scene -> {
+            List<Peer> others = scene.peers(2, 3 + 9 * size);
+            scene.watch(check);
+            Kind.SYNC.send(scene, scene.node2, Peer.claims(others, ALIVE, 0));
+            scene.call(member -> member.bootstrap(List.of(scene.node2.address())));
+            scene.nextTick();
+            Kind.PING.send(scene, Sender.UNKNOWN.in(scene));
+            Kind.SYNC.send(scene, scene.node2, Peer.claims(others.subList(0, 2 + 4 * size), SUSPECT, 0));
+            for (Kind message : Kind.values()) {
+                message.send(scene, scene.node2, scene.member.accusation());
+            }
+            long incarnation = scene.member.incarnation();
+            Kind.SYNC.send(scene, scene.node2, NODE1.suspect(incarnation), NODE1.dead(incarnation + 1));
+            scene.pass(Duration.ofSeconds(20));
+            scene.nextTick();
+            scene.call(member -> member.bootstrap(List.of(scene.node2.address())));
+            // A course may drop tasks 8 and 9, so these two calls may end at their TODOs.
+            Actions.ifWritten(() -> scene.call(member -> member.updateMetadata("role", "leader")));
+            Actions.ifWritten(() -> scene.call(SoloMember::leave));
+            Kind.PING.send(scene, scene.node2);
         });
-        check.accept(member.tick());
-        // A course may drop tasks 8 and 9, so these two calls may end at their TODOs.
-        check.accept(Actions.ifWritten(() -> member.updateMetadata("role", "leader")));
-        check.accept(Actions.ifWritten(member::leave));
-        check.accept(member.receive(NODE2, NODE2.ping(7)));
     }
 }

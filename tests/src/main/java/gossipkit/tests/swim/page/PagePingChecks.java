@@ -3,21 +3,21 @@ package gossipkit.tests.swim.page;
 import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE3;
-import static gossipkit.tests.swim.page.Steps.NODE4;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
+import static gossipkit.tests.swim.page.Steps.acksTo;
+import static gossipkit.tests.swim.page.Steps.expectAck;
+import static gossipkit.tests.swim.page.Steps.expectInView;
 import static gossipkit.tests.swim.page.Steps.names;
 import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -25,10 +25,9 @@ import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
-import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.harness.Wording;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -42,178 +41,219 @@ import org.apiguardian.api.API;
 @Checks(builtIn = true)
 public class PagePingChecks {
 
+    /** Before each tick, node2 may be suspected or refute, which leaves it active. */
     @Property(tries = 22)
     @Check(task = "probe_cycle", rules = "P1")
-    void membersArePingedInTurn(@ForAll @IntRange(min = 2, max = 12) int members, @ForAll boolean node2HasRefuted) {
-        SoloMember member = member(2, PATIENT, members);
-        if (node2HasRefuted) {
-            hear(member, NODE2.suspect(0));
-            hear(member, NODE2.alive(1));
-        }
-
-        for (int round = 1; round <= 3; round++) {
-            expect("the members that are pinged in round " + round, names(targets(member, members - 1)))
-                    .isEqualTo(names(Peer.numbers(2, members)));
-        }
+    void membersArePingedInTurn(@ForAll @IntRange(min = 2, max = 12) int members, @ForAll boolean node2Changes) {
+        play(2, PATIENT, members, scene -> {
+            List<Peer> pinged = new ArrayList<>();
+            for (int tick = 1; tick <= 3 * (members - 1); tick++) {
+                if (node2Changes) {
+                    scene.hear(scene.node2.claim(tick % 2 == 0 ? ALIVE : SUSPECT, tick / 2));
+                }
+                pinged.add(probe(scene).target());
+                if (pinged.size() == members - 1) {
+                    expect("the members that are pinged in round " + tick / pinged.size(), names(pinged))
+                            .isEqualTo(names(scene.peers(2, members)));
+                    pinged.clear();
+                }
+            }
+        });
     }
 
     @Property(tries = 20)
     @Check(task = "probe_cycle", rules = "P1")
     void exactlyTheActiveArePinged(@ForAll MemberState stateOfNode3, @ForAll @IntRange(max = 4) int ticksBefore) {
-        SoloMember member = member(2, PATIENT, 4);
-        targets(member, ticksBefore);
-        hear(member, NODE3.claim(stateOfNode3, 1), Peer.number(5).alive(0));
+        play(2, PATIENT, 4, scene -> {
+            pingedIn(ticksBefore, scene);
+            scene.hear(scene.node3.claim(stateOfNode3, 1), scene.peer(5).alive(0));
+            List<Peer> active = new ArrayList<>(scene.peers(2, 5));
+            active.removeIf(peer -> peer.equals(scene.node3) && !Active.is(stateOfNode3));
 
-        List<Peer> pinged = targets(member, 12).stream().distinct().toList();
+            expect("the members that are pinged in the next 12 ticks", pingedIn(12, scene))
+                    .isEqualTo(names(active));
+        });
+    }
 
-        expect("the members that are pinged in the next 12 ticks", names(pinged))
-                .isEqualTo(
-                        Active.is(stateOfNode3)
-                                ? List.of("node2", "node3", "node4", "node5")
-                                : List.of("node2", "node4", "node5"));
+    @Property(tries = 24)
+    @Check(task = "probe_cycle", rules = "P1")
+    void aMemberThatComesBackIsPinged(
+            @ForAll MemberState stateBefore, @ForAll boolean atANewAddress, @ForAll @IntRange(max = 2) int ticks) {
+        play(2, PATIENT, 3, scene -> {
+            Peer back = atANewAddress ? scene.node3.moved() : scene.node3;
+            scene.hear(scene.node3.claim(stateBefore, 0));
+            pingedIn(ticks, scene);
+            scene.hear(back.alive(1));
+
+            expect("the members that are pinged in the next 6 ticks", pingedIn(6, scene))
+                    .isEqualTo(names(List.of(scene.node2, back)));
+        });
     }
 
     @Property(tries = 2)
     @Check(task = "probe_cycle", rules = "P1")
-    void aMemberThatComesBackIsPinged(@ForAll boolean atANewAddress) {
-        SoloMember member = member(2, PATIENT, 3);
-        Peer back = atANewAddress ? NODE3.moved() : NODE3;
-        hear(member, NODE3.dead(0));
-        targets(member, 2);
-        hear(member, back.alive(1));
-
-        List<String> pinged = targets(member, 6).stream()
-                .map(peer -> Wording.receiver(peer.address()))
-                .distinct()
-                .sorted()
-                .toList();
-
-        expect("the members that are pinged in the next 6 ticks", pinged)
-                .isEqualTo(List.of("node2", Wording.receiver(back.address())));
+    void aLoneMemberPingsNobody(@ForAll boolean node2IsSuspect) {
+        play(2, PATIENT, 1, scene -> {
+            expect("the receivers of a Ping", scene.nextTick().receivers(Ping.class))
+                    .isEmpty();
+            scene.hear(scene.node2.claim(node2IsSuspect ? SUSPECT : ALIVE, 0));
+            expect("the receivers of a Ping", scene.nextTick().receivers(Ping.class))
+                    .isEqualTo(names(List.of(scene.node2)));
+            scene.hear(scene.node2.left(1));
+            expect("the receivers of a Ping", scene.nextTick().receivers(Ping.class))
+                    .isEmpty();
+        });
     }
 
-    @Example
-    @Check(task = "probe_cycle", rules = "P1")
-    void aLoneMemberPingsNobody() {
-        SoloMember member = SoloMember.start(PATIENT).forTask(2);
-
-        expect("the receivers of a Ping", member.tick().receivers(Ping.class)).isEmpty();
-        hear(member, NODE2.alive(0));
-        expect("the receivers of a Ping", member.nextTick().receivers(Ping.class))
-                .isEqualTo(List.of("node2"));
-        hear(member, NODE2.left(1));
-        expect("the receivers of a Ping", member.nextTick().receivers(Ping.class))
-                .isEmpty();
-    }
-
-    @Property(tries = 5)
+    @Property(tries = 10)
     @Check(task = "probe_cycle", rules = "P2")
-    void eachPingHasANewSeq(@ForAll @IntRange(min = 2, max = 6) int members) {
-        SoloMember member = member(2, PATIENT, members);
-        List<Long> earlier = new ArrayList<>();
+    void eachPingHasANewSeq(@ForAll @IntRange(min = 2, max = 6) int members, @ForAll boolean isAnswered) {
+        play(2, PATIENT, members, scene -> {
+            List<Long> earlier = new ArrayList<>();
 
-        while (earlier.size() < 3 * members) {
-            long seq = probe(member).seq();
-            expect("the seqs of the earlier Pings", earlier).doesNotContain(seq);
-            earlier.add(seq);
-        }
+            while (earlier.size() < 3 * members) {
+                expectNewSeq(isAnswered ? probe(scene) : pingIn(scene.nextTick()), earlier);
+            }
+        });
     }
 
     /** The second Ping is a duplicate, and node4 is unknown. */
     @Property(tries = 20)
     @Check(task = "ping_ack", rules = "P3")
     void eachPingGetsAnAck(@ForAll @LongRange(max = 1000) long seq, @ForAll MemberState stateOfNode3) {
-        SoloMember member = member(3, DEFAULTS, 3);
-        hear(member, NODE3.claim(stateOfNode3, 1));
+        play(3, DEFAULTS, 3, scene -> {
+            scene.hear(scene.node3.claim(stateOfNode3, 1));
 
-        for (Peer sender : List.of(NODE2, NODE2, NODE3, NODE4)) {
-            expect("the Acks to " + sender, acksTo(sender, member.receive(sender, sender.ping(seq))))
-                    .isEqualTo(List.of(NODE1.ack(seq)));
-        }
+            for (Peer sender : List.of(scene.node2, scene.node2, scene.node3, scene.node4)) {
+                expectAck(scene.receive(sender, sender.ping(seq)), sender, NODE1.ack(seq));
+            }
+        });
     }
 
-    @Example
+    @Property(tries = 5)
     @Check(task = "ping_ack", rules = "P3")
-    void anAckGoesWhereTheRequestCameFrom() {
-        SoloMember member = member(3, DEFAULTS, 3);
-        Peer restarted = NODE2.moved();
-        List<String> itsAddress = List.of(Wording.receiver(restarted.address()));
+    void anAckGoesWhereTheRequestCameFrom(@ForAll Sender sender) {
+        play(3, DEFAULTS, 3, scene -> {
+            Peer peer = sender.in(scene);
 
-        expect(
-                        "the receivers of the Ack",
-                        member.receive(restarted, restarted.ping(7)).receivers(Ack.class))
-                .isEqualTo(itsAddress);
-        Pinged relayed = pingIn(member.receive(restarted, restarted.pingReq(8, NODE3)));
-        expect(
-                        "the receivers of the forwarded Ack",
-                        member.receive(NODE3, relayed.ack()).receivers(Ack.class))
-                .isEqualTo(itsAddress);
+            expectAck(scene.receive(peer, peer.ping(7)), peer, NODE1.ack(7));
+            Pinged relayed = pingIn(scene.receive(peer, peer.pingReq(8, scene.node3)));
+            expectAck(scene.receive(scene.node3, relayed.ack()), peer, scene.node3.ack(8));
+        });
     }
 
+    /** The message makes node4 a suspect, and brings a newer claim about node3. */
+    @Property(tries = 9)
+    @Check(task = "ping_ack", rules = "M1")
+    void aMessageIsBothMergedAndAnswered(@ForAll Kind message) {
+        play(3, PATIENT, 4, scene -> {
+            Actions answer = message.send(scene, scene.node2, scene.node4.suspect(0), scene.node3.alive(1))
+                    .answer();
+
+            expectInView(scene, scene.node3.alive(1));
+            expect("the reports", answer.changes())
+                    .isEqualTo(List.of(new MembershipChange(scene.node4.id(), Optional.of(ALIVE), SUSPECT)));
+            message.expectUsualAnswer(scene, scene.node2, answer);
+        });
+    }
+
+    /** First node4 sends an Ack with the seq of the relayed Ping. */
     @Property(tries = 20)
     @Check(task = "ping_ack", rules = "P7")
-    void aRelayForwardsTheAck(@ForAll @LongRange(max = 1000) long seq, @ForAll boolean targetIsSuspect) {
-        SoloMember member = member(3, PATIENT, 3);
-        hear(member, NODE3.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
+    void aRelayForwardsTheAck(
+            @ForAll @LongRange(max = 1000) long seq, @ForAll boolean targetIsSuspect, @ForAll boolean forNode2) {
+        play(3, PATIENT, 3, scene -> {
+            Peer target = forNode2 ? scene.node2 : scene.node3;
+            Peer requester = scene.otherThan(target);
+            scene.hear(target.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
 
-        Actions asked = member.receive(NODE2, NODE2.pingReq(seq, NODE3));
-        expect("the receivers of a Ping", asked.receivers(Ping.class)).isEqualTo(List.of("node3"));
-        expect("the Acks to node2 before node3 has answered", acksTo(NODE2, asked))
-                .isEmpty();
-        member.advance(DEFAULTS.probeTimeout().minus(MOMENT));
-        Actions answered = member.receive(NODE3, pingIn(asked).ack());
+            Actions asked = scene.receive(requester, requester.pingReq(seq, target));
+            expect("the receivers of a Ping", asked.receivers(Ping.class)).isEqualTo(names(List.of(target)));
+            Actions early = asked.and(
+                    scene.receive(scene.node4, scene.node4.ack(pingIn(asked).seq())));
+            expect("the Acks to " + requester + " before " + target + " has answered", acksTo(requester, early))
+                    .isEmpty();
+            scene.pass(DEFAULTS.probeTimeout().minus(MOMENT));
 
-        expect("the Acks to node2", acksTo(NODE2, answered)).isEqualTo(List.of(NODE3.ack(seq)));
+            expectAck(scene.receive(target, pingIn(asked).ack()), requester, target.ack(seq));
+        });
     }
 
-    /** The requester uses the seq of node1's own last Ping, and no time passes. */
+    /** Only the claim in the PingReq makes its target active, and gives its address. */
+    @Property(tries = 4)
+    @Check(task = "ping_ack", rules = "P7")
+    void aRelayMergesBeforeItPings(@ForAll boolean wasDead, @ForAll boolean isSuspect) {
+        play(3, PATIENT, 3, scene -> {
+            Peer target = wasDead ? scene.node3.moved() : scene.node4;
+            scene.hear(scene.node3.dead(0));
+
+            Actions asked = scene.receive(
+                    scene.node2, scene.node2.pingReq(7, target, target.claim(isSuspect ? SUSPECT : ALIVE, 1)));
+
+            expect("the receivers of a Ping", asked.receivers(Ping.class)).isEqualTo(names(List.of(target)));
+        });
+    }
+
+    /** The requesters use the seq of node1's own last Ping. */
     @Example
     @Check(task = "ping_ack", rules = "P2")
     void aRelayedPingHasANewSeq() {
-        SoloMember member = member(3, DEFAULTS, 3);
-        long own = pingIn(member.tick()).seq();
+        play(3, PATIENT, 3, scene -> {
+            List<Long> earlier = new ArrayList<>();
 
-        long first = pingIn(member.receive(NODE2, NODE2.pingReq(own, NODE3))).seq();
-        expect("the seqs of the earlier Pings", List.of(own)).doesNotContain(first);
-        long second = pingIn(member.receive(NODE3, NODE3.pingReq(own, NODE2))).seq();
-
-        expect("the seqs of the earlier Pings", List.of(own, first)).doesNotContain(second);
+            for (int period = 0; period < 3; period++) {
+                Pinged own = pingIn(scene.nextTick());
+                expectNewSeq(own, earlier);
+                for (Peer requester : List.of(scene.node2, scene.node3)) {
+                    PingReq request = requester.pingReq(own.seq(), scene.otherThan(requester));
+                    expectNewSeq(pingIn(scene.receive(requester, request)), earlier);
+                }
+            }
+        });
     }
 
     /** Two requests are open at once. They may have the same requester, target or seq, but not all three. */
-    @Property(tries = 8)
+    @Property(tries = 16)
     @Check(task = "ping_ack", rules = "P7")
-    void aRelayServesEachRequest(@ForAll boolean sameRequester, @ForAll boolean sameTarget, @ForAll boolean sameSeq) {
-        SoloMember member = member(3, DEFAULTS, 5);
-        Peer requester = sameRequester ? NODE2 : NODE4;
-        Peer target = sameTarget ? NODE3 : Peer.number(5);
-        long seq = sameSeq && !sameRequester ? 7 : 8;
+    void aRelayServesEachRequest(
+            @ForAll boolean sameRequester,
+            @ForAll boolean sameTarget,
+            @ForAll boolean sameSeq,
+            @ForAll boolean secondIsFaster) {
+        play(3, DEFAULTS, 5, scene -> {
+            Peer requester = sameRequester ? scene.node2 : scene.node4;
+            Peer target = sameTarget ? scene.node3 : scene.peer(5);
+            long seq = sameSeq && !sameRequester ? 7 : 8;
 
-        Pinged first = pingIn(member.receive(NODE2, NODE2.pingReq(7, NODE3)));
-        Pinged second = pingIn(member.receive(requester, requester.pingReq(seq, target)));
-        Actions answers = member.receive(NODE3, first.ack()).and(member.receive(target, second.ack()));
+            Pinged first = pingIn(scene.receive(scene.node2, scene.node2.pingReq(7, scene.node3)));
+            Pinged second = pingIn(scene.receive(requester, requester.pingReq(seq, target)));
+            Actions answers = Actions.NONE;
+            for (Pinged ping : secondIsFaster ? List.of(second, first) : List.of(first, second)) {
+                answers = answers.and(scene.receive(ping.target(), ping.ack()));
+            }
 
-        expect("the Acks to node2", acksTo(NODE2, answers)).contains(NODE3.ack(7));
-        expect("the Acks to " + requester, acksTo(requester, answers)).contains(target.ack(seq));
+            expect("the Acks to " + scene.node2, acksTo(scene.node2, answers)).contains(scene.node3.ack(7));
+            expect("the Acks to " + requester, acksTo(requester, answers)).contains(target.ack(seq));
+        });
     }
 
     /** The Ping of the next tick. It is answered, unless that stops at the TODO of task 3. */
-    private static Pinged probe(SoloMember member) {
-        Pinged ping = pingIn(member.nextTick());
-        Actions.ifWritten(() -> member.receive(ping.target(), ping.ack()));
+    private static Pinged probe(Scene scene) {
+        Pinged ping = pingIn(scene.nextTick());
+        Actions.ifWritten(() -> scene.receive(ping.target(), ping.ack()));
         return ping;
     }
 
-    private static List<Peer> targets(SoloMember member, int ticks) {
-        return Stream.generate(() -> probe(member).target()).limit(ticks).toList();
+    /** Who is pinged in so many ticks, each once. */
+    private static List<String> pingedIn(int ticks, Scene scene) {
+        return names(Stream.generate(() -> probe(scene).target())
+                .limit(ticks)
+                .distinct()
+                .toList());
     }
 
-    /** The Acks to that peer, without their claims. */
-    private static List<Ack> acksTo(Peer receiver, Actions actions) {
-        return actions.to(receiver).stream()
-                .filter(Ack.class::isInstance)
-                .map(Ack.class::cast)
-                .map(ack -> new Ack(ack.seq(), ack.from(), List.of()))
-                .toList();
+    private static void expectNewSeq(Pinged ping, List<Long> earlier) {
+        expect("the seqs of the earlier Pings", earlier).doesNotContain(ping.seq());
+        earlier.add(ping.seq());
     }
 }

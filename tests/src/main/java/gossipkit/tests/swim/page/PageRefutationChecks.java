@@ -1,27 +1,34 @@
 package gossipkit.tests.swim.page;
 
 import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE4;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
 import static gossipkit.tests.swim.page.Steps.aboutNode1;
 import static gossipkit.tests.swim.page.Steps.claimsTo;
+import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectPingsToOutlast;
+import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.expectToSpread;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
 import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
-import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Pinged;
+import gossipkit.tests.swim.page.Kind.Exchange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -33,86 +40,164 @@ import org.apiguardian.api.API;
 @Checks(value = "refutation", builtIn = true)
 public class PageRefutationChecks {
 
-    @Property(tries = 150)
+    /** Enough for a member that puts one of its few claims into each Ping, at random. */
+    private static final int PINGS_FOR_FEW_CLAIMS = 100;
+
+    @Property(tries = 120)
     @Check(rules = "S1")
     void anAccusationIsOutbid(
             @ForAll @IntRange(min = 1, max = 3) int severity,
-            @ForAll @IntRange(max = 4) int firstIncarnation,
-            @ForAll @IntRange(max = 6) int secondIncarnation) {
-        SoloMember member = member(6, DEFAULTS, 3);
-        MemberState accused = MemberState.values()[severity];
+            @ForAll @IntRange(max = 3) int firstIncarnation,
+            @ForAll @IntRange(max = 4) int secondIncarnation,
+            @ForAll boolean inOneMessage) {
+        play(6, DEFAULTS, 3, scene -> {
+            MemberUpdate first = aboutNode1(MemberState.values()[severity], firstIncarnation);
+            MemberUpdate second = aboutNode1(first.state(), secondIncarnation);
 
-        hear(member, aboutNode1(accused, firstIncarnation));
-        expect("its own claim", member.ownClaim()).isEqualTo(aboutNode1(ALIVE, firstIncarnation + 1));
-        hear(member, aboutNode1(accused, secondIncarnation));
+            if (inOneMessage) {
+                scene.hear(first, second);
+            } else {
+                scene.hear(first);
+                expectInView(scene, aboutNode1(ALIVE, firstIncarnation + 1));
+                scene.hear(second);
+            }
 
-        expect("its own claim", member.ownClaim())
-                .isEqualTo(aboutNode1(ALIVE, Math.max(firstIncarnation, secondIncarnation) + 1));
+            expectInView(scene, aboutNode1(ALIVE, Math.max(firstIncarnation, secondIncarnation) + 1));
+        });
     }
 
-    @Property(tries = 30)
+    /** node1 is accused twice. In the large cluster, its queue has more claims than a message. */
+    @Property(tries = 90)
     @Check(rules = "S2")
-    void theSenderHearsTheRefutation(@ForAll Kind message, @ForAll @IntRange(min = 3, max = 30) int members) {
-        SoloMember member = member(6, DEFAULTS, members);
+    void theSenderHearsTheRefutation(@ForAll Kind message, @ForAll Sender sender, @ForAll boolean isLarge) {
+        play(6, PATIENT, isLarge ? 24 : 3, scene -> {
+            Peer peer = sender.in(scene);
 
-        Actions answer = member.receive(NODE2, message.with(NODE1.suspect(0)));
-
-        expect("the claims about node1 that node2 is sent", claimsTo(NODE2, NODE1, answer))
-                .contains(aboutNode1(ALIVE, 1));
+            for (int incarnation = 0; incarnation < 2; incarnation++) {
+                Exchange accusation = message.send(scene, peer, NODE1.suspect(incarnation));
+                expect(
+                                "the claims about node1 that " + accusation.sender() + " is sent",
+                                claimsTo(accusation.sender(), NODE1, accusation.answer()))
+                        .contains(aboutNode1(ALIVE, incarnation + 1));
+            }
+        });
     }
 
-    @Example
+    /** The accusation stands between two claims that win. */
+    @Property(tries = 27)
     @Check(rules = "S1")
-    void aRefutationIsPassedOn() {
-        SoloMember member = member(6, DEFAULTS, 4);
+    void anAccusationDoesNotCutTheMessageShort(@ForAll Kind message, @ForAll @IntRange(max = 2) int incarnation) {
+        play(6, PATIENT, 4, scene -> {
+            scene.hear(NODE1.suspect(0));
+            Peer newcomer = scene.peer(5);
 
-        hear(member, NODE1.suspect(0));
+            Actions answer = message.send(
+                            scene, scene.node2, scene.node4.suspect(0), NODE1.suspect(incarnation), newcomer.alive(0))
+                    .answer();
 
-        expectToSpread(member, aboutNode1(ALIVE, 1));
-    }
-
-    @Property(tries = 24)
-    @Check(rules = "M4")
-    void aClaimThatYouHearIsPassedOn(@ForAll Kind message, @ForAll MemberState state) {
-        SoloMember member = member(6, PATIENT, 4);
-        member.answeredTicks(12);
-
-        member.receive(NODE2, message.with(NODE4.claim(state, 1)));
-
-        expectToSpread(member, NODE4.claim(state, 1));
+            expectInView(scene, newcomer.alive(0));
+            expect("the reports", answer.changes())
+                    .containsExactlyInAnyOrder(
+                            new MembershipChange(scene.node4.id(), Optional.of(ALIVE), SUSPECT),
+                            new MembershipChange(newcomer.id(), Optional.empty(), ALIVE));
+            message.expectUsualAnswer(scene, scene.node2, answer);
+        });
     }
 
     @Property(tries = 2)
+    @Check(rules = "S1")
+    void aRefutationEndsNoPing(@ForAll boolean isCalledDead) {
+        play(6, PATIENT, 4, scene -> {
+            Pinged answered = pingIn(scene.nextTick());
+            scene.receive(answered.target(), answered.target().ack(answered.seq(), NODE1.suspect(0)));
+
+            expectPingsToOutlast(scene, () -> scene.hear(isCalledDead ? NODE1.dead(1) : NODE1.suspect(1)));
+            expectState(scene, answered.target(), ALIVE, "after its Ack");
+        });
+    }
+
+    @Property(tries = 9)
+    @Check(rules = "S1")
+    void aRefutationIsPassedOn(@ForAll Kind message) {
+        play(6, PATIENT, 4, scene -> {
+            message.send(scene, scene.node2, NODE1.suspect(0));
+
+            expectToSpread(scene, aboutNode1(ALIVE, 1));
+        });
+    }
+
+    @Property(tries = 36)
     @Check(rules = "M4")
-    void aNewMemberIsPassedOn(@ForAll boolean joins) {
-        SoloMember member = member(6, PATIENT, 3);
-        member.answeredTicks(12);
+    void aClaimThatYouHearIsPassedOn(@ForAll Kind message, @ForAll MemberState state) {
+        play(6, PATIENT, 4, scene -> {
+            scene.answeredTicks(12);
 
-        member.receive(NODE4, joins ? NODE4.syncRequest(NODE4.alive(0)) : Peer.gossip(NODE4.alive(0)));
+            message.send(scene, scene.node2, scene.node4.claim(state, 1), scene.node3.alive(1));
 
-        expectToSpread(member, NODE4.alive(0));
+            expectToSpread(scene, scene.node4.claim(state, 1), scene.node3.alive(1));
+        });
+    }
+
+    /** The news is node1's refutation, and all Pings go to node2. */
+    @Property(tries = 4)
+    @Check(rules = "G2")
+    void eachPingCarriesNews(@ForAll boolean isRelayed, @ForAll boolean targetIsSuspect) {
+        play(6, PATIENT, 2, scene -> {
+            scene.hear(scene.node2.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
+            scene.dismissCompany();
+            scene.hear(NODE1.suspect(0));
+            List<MemberUpdate> sent = new ArrayList<>();
+
+            for (int seq = 0; seq < PINGS_FOR_FEW_CLAIMS && sent.isEmpty(); seq++) {
+                Actions actions = isRelayed
+                        ? scene.receive(scene.node3, scene.node3.pingReq(seq, scene.node2))
+                        : scene.answeredTick();
+                sent.addAll(new Actions(List.copyOf(actions.sends(Ping.class))).claimsAbout(NODE1));
+            }
+
+            expect("the claims about node1 in " + PINGS_FOR_FEW_CLAIMS + " Pings", sent)
+                    .contains(aboutNode1(ALIVE, 1));
+        });
     }
 
     @Property(tries = 4)
+    @Check(rules = "M4")
+    void aNewMemberIsPassedOn(@ForAll boolean joins, @ForAll boolean wasDead) {
+        play(6, PATIENT, wasDead ? 4 : 3, scene -> {
+            Peer node4 = scene.node4;
+            scene.hear(wasDead ? node4.dead(0) : scene.node2.alive(0));
+            scene.answeredTicks(12);
+
+            scene.receive(node4, joins ? node4.syncRequest(node4.alive(1)) : Peer.gossip(node4.alive(1)));
+
+            expectToSpread(scene, node4.alive(1));
+        });
+    }
+
+    @Property(tries = 16)
     @Check(rules = "G2")
-    void aNewerClaimReplacesTheQueuedOne(@ForAll MemberState state) {
-        SoloMember member = member(6, PATIENT, 4);
+    void aNewerClaimReplacesTheQueuedOne(@ForAll MemberState older, @ForAll MemberState state) {
+        play(6, PATIENT, 4, scene -> {
+            MemberUpdate newer = scene.node4.claim(state, 2);
+            scene.hear(scene.node4.claim(older, 1));
+            scene.hear(newer);
 
-        hear(member, NODE4.claim(state, 1));
-
-        for (MemberUpdate sent : member.answeredTicks(3).claimsAbout(NODE4)) {
-            expect("the claim about node4 in a message", sent).isEqualTo(NODE4.claim(state, 1));
-        }
+            scene.watch((message, actions) -> actions.claimsAbout(scene.node4)
+                    .forEach(sent -> expect("the claim about " + scene.node4 + " in a message", sent)
+                            .isEqualTo(newer)));
+            scene.answeredTicks(3);
+        });
     }
 
     @Example
     @Check(rules = "M4")
     void yourSuspicionIsPassedOn() {
-        SoloMember member = member(6, PATIENT, 4);
-        member.answeredTicks(12);
+        play(6, PATIENT, 4, scene -> {
+            scene.answeredTicks(12);
 
-        Peer silent = pingIn(member.nextTick()).target();
+            Peer silent = pingIn(scene.nextTick()).target();
 
-        expectToSpread(member, silent.suspect(0));
+            expectToSpread(scene, silent.suspect(0));
+        });
     }
 }

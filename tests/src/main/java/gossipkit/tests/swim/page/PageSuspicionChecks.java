@@ -4,13 +4,12 @@ import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
-import static gossipkit.tests.swim.page.Steps.claimAbout;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
+import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.names;
 import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
@@ -26,13 +25,13 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
-import gossipkit.tests.swim.harness.SoloMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -49,76 +48,107 @@ public class PageSuspicionChecks {
     void aSilentMemberIsSuspectedOnTime(
             @ForAll @IntRange(min = 600, max = 3000) int intervalMillis, @ForAll @IntRange(max = 300) int incarnation) {
         Duration interval = Duration.ofMillis(intervalMillis);
-        SoloMember member =
-                SoloMember.start(PATIENT.withProbeInterval(interval)).forTask(4);
-        member.learns(Peer.numbers(2, 4), incarnation);
-        member.answeredTick();
-        Peer target = pingIn(member.nextTick()).target();
+        play(4, PATIENT.withProbeInterval(interval), 1, scene -> {
+            scene.hear(Peer.claims(scene.peers(2, 4), ALIVE, incarnation));
+            scene.answeredTick();
+            Peer target = pingIn(scene.nextTick()).target();
 
-        member.advance(interval.minus(MOMENT));
-        expect("the state of " + target + " just before probeInterval", member.state(target))
-                .isEqualTo(ALIVE);
-        Actions actions = member.nextTick();
+            scene.pass(interval.minus(MOMENT));
+            expectState(scene, target, ALIVE, "just before probeInterval");
+            Actions actions = scene.nextTick();
 
-        expect("the claim about " + target + " at probeInterval", claimAbout(target, member))
-                .isEqualTo(target.suspect(incarnation));
-        expect("the reports", actions.changes())
-                .isEqualTo(List.of(new MembershipChange(target.id(), Optional.of(ALIVE), SUSPECT)));
+            expectInView(scene, target.suspect(incarnation));
+            expect("the reports", actions.changes())
+                    .isEqualTo(List.of(new MembershipChange(target.id(), Optional.of(ALIVE), SUSPECT)));
+        });
+    }
+
+    /** Nobody answers. After each round, all refute. */
+    @Property(tries = 3)
+    @Check(task = "suspicion_timeout", rules = "P5")
+    void eachSilentMemberIsSuspected(@ForAll @IntRange(min = 2, max = 4) int members) {
+        play(4, PATIENT, members, scene -> {
+            for (int incarnation = 0; incarnation < 2; incarnation++) {
+                scene.hear(Peer.claims(scene.peers(2, members), ALIVE, incarnation));
+                Peer target = pingIn(scene.nextTick()).target();
+                for (int period = 1; period < members; period++) {
+                    Peer next = pingIn(scene.nextTick()).target();
+                    expectInView(scene, target.suspect(incarnation));
+                    target = next;
+                }
+            }
+        });
     }
 
     /** The delay is odd, because an Ack at exactly probeTimeout need not count. */
     @Property(tries = 20)
     @Check(task = "suspicion_timeout", rules = "P6")
-    void anAckInTimePreventsTheSuspicion(@ForAll @IntRange(max = 499) int halfTheDelayMillis) {
-        SoloMember member = member(4, PATIENT, 4);
-        Pinged ping = pingIn(member.tick());
+    void anAckInTimePreventsTheSuspicion(
+            @ForAll @IntRange(max = 499) int halfTheDelayMillis, @ForAll boolean afterAFailedProbe) {
+        play(4, PATIENT, 5, scene -> {
+            if (afterAFailedProbe) {
+                scene.nextTick();
+            }
+            Pinged ping = pingIn(scene.nextTick());
 
-        member.advance(Duration.ofMillis(2L * halfTheDelayMillis + 1));
-        member.receive(ping.target(), ping.ack());
-        member.answeredTicks(2);
+            scene.pass(Duration.ofMillis(2L * halfTheDelayMillis + 1));
+            scene.receive(ping.target(), ping.ack());
+            scene.answeredTicks(2);
 
-        expect("the state of " + ping.target(), member.state(ping.target())).isEqualTo(ALIVE);
+            expectState(scene, ping.target(), ALIVE, "after its Ack");
+        });
     }
 
     /** From 128 on, two boxed seqs differ by {@code ==}. */
     @Example
     @Check(task = "suspicion_timeout", rules = "P6")
     void whoAlwaysAnswersStaysAlive() {
-        SoloMember member = member(4, PATIENT, 4);
-
-        for (int period = 0; period < 140; period++) {
-            expect("the reports", member.answeredTick().changes()).isEmpty();
-        }
+        play(4, PATIENT, 4, scene -> {
+            for (int period = 0; period < 140; period++) {
+                expect("the reports", scene.answeredTick().changes()).isEmpty();
+            }
+        });
     }
 
-    @Property(tries = 2)
+    /** The earlier Ack comes again, or one has only the seq or only the sender of the right one. */
+    @Property(tries = 6)
     @Check(task = "suspicion_timeout", rules = "P6")
-    void anotherAckDoesNotCount(@ForAll boolean fromAnotherMember) {
-        SoloMember member = member(4, PATIENT, 4);
-        Pinged earlier = pingIn(member.answeredTick());
-        Pinged ping = pingIn(member.nextTick());
-        Peer sender = fromAnotherMember ? ping.target().another() : ping.target();
+    void anotherAckDoesNotCount(@ForAll @IntRange(max = 2) int wrongAck, @ForAll boolean rightOneFollows) {
+        play(4, PATIENT, 4, scene -> {
+            Pinged earlier = pingIn(scene.answeredTick());
+            Pinged ping = pingIn(scene.nextTick());
+            Pinged wrong = List.of(
+                            new Pinged(ping.target(), earlier.seq()),
+                            new Pinged(scene.otherThan(ping.target()), ping.seq()),
+                            earlier)
+                    .get(wrongAck);
 
-        member.receive(sender, sender.ack(fromAnotherMember ? ping.seq() : earlier.seq()));
-        member.nextTick();
+            scene.receive(wrong.target(), wrong.ack());
+            if (rightOneFollows) {
+                scene.receive(ping.target(), ping.ack());
+            }
+            scene.nextTick();
 
-        expect("the state of " + ping.target(), member.state(ping.target())).isEqualTo(SUSPECT);
+            expectState(scene, ping.target(), rightOneFollows ? ALIVE : SUSPECT, "at probeInterval");
+        });
     }
 
-    @Property(tries = 20)
+    @Property(tries = 32)
     @Check(task = "suspicion_timeout", rules = "P5")
-    void aChangedClaimPreventsTheSuspicion(@ForAll MemberState state, @ForAll @IntRange(max = 999) int afterMillis) {
-        SoloMember member = member(4, PATIENT, 4);
-        Peer target = pingIn(member.tick()).target();
-        MemberUpdate changed = target.claim(state, state == ALIVE ? 1 : 0);
+    void aChangedClaimPreventsTheSuspicion(
+            @ForAll MemberState state, @ForAll @IntRange(max = 3) int thirds, @ForAll boolean wasSuspect) {
+        play(4, PATIENT, 4, scene -> {
+            scene.hear(Peer.claims(scene.peers(2, 4), wasSuspect ? SUSPECT : ALIVE, 0));
+            Peer target = pingIn(scene.nextTick()).target();
+            MemberUpdate changed = target.claim(state, state == ALIVE || wasSuspect ? 1 : 0);
 
-        member.advance(Duration.ofMillis(afterMillis));
-        member.receive(target.another(), Peer.gossip(changed));
-        Actions actions = member.nextTick();
+            scene.pass(Duration.ofMillis(333L * thirds));
+            scene.receive(scene.otherThan(target), Peer.gossip(changed));
+            Actions actions = scene.nextTick();
 
-        expect("the claim about " + target + " in the view", claimAbout(target, member))
-                .isEqualTo(changed);
-        expect("the reports at the end of the period", actions.changes()).isEmpty();
+            expectInView(scene, changed);
+            expect("the reports at the end of the period", actions.changes()).isEmpty();
+        });
     }
 
     @Property(tries = 20)
@@ -126,102 +156,148 @@ public class PageSuspicionChecks {
     void pingReqsGoOutAtTheTimeout(
             @ForAll @IntRange(min = 100, max = 900) int timeoutMillis, @ForAll @IntRange(max = 3) int ticksBefore) {
         Duration timeout = Duration.ofMillis(timeoutMillis);
-        SoloMember member = member(5, PATIENT.withProbeTimeout(timeout), 5);
-        member.answeredTicks(ticksBefore);
-        Actions tick = member.nextTick();
-        Pinged ping = pingIn(tick);
+        play(5, PATIENT.withProbeTimeout(timeout), 7, scene -> {
+            scene.answeredTicks(ticksBefore);
+            for (int probe = 0; probe < 2; probe++) {
+                scene.untilTick();
+                Actions tick = scene.tick();
+                Pinged ping = pingIn(tick);
 
-        Actions early = tick.and(member.advance(timeout.minus(MOMENT)));
-        expect("the receivers of a PingReq before probeTimeout", early.receivers(PingReq.class))
-                .isEmpty();
-        List<PingReq> requests = member.advance(MOMENT).messages(PingReq.class);
+                Actions early = tick.and(scene.pass(timeout.minus(MOMENT)));
+                expect("the receivers of a PingReq before probeTimeout", early.receivers(PingReq.class))
+                        .isEmpty();
+                List<PingReq> requests = scene.pass(MOMENT).messages(PingReq.class);
 
-        expect("the PingReqs at probeTimeout", requests).isNotEmpty();
-        for (PingReq request : requests) {
-            expect("the seq of the PingReq", request.seq()).isEqualTo(ping.seq());
-            expect("the target of the PingReq", request.target())
-                    .isEqualTo(ping.target().id());
-            expect("the sender in the PingReq", request.from()).isEqualTo(NODE1.id());
-        }
+                expect("the PingReqs at probeTimeout", requests).isNotEmpty();
+                for (PingReq request : requests) {
+                    expect("the seq of the PingReq", request.seq()).isEqualTo(ping.seq());
+                    expect("the target of the PingReq", request.target())
+                            .isEqualTo(ping.target().id());
+                    expect("the sender in the PingReq", request.from()).isEqualTo(NODE1.id());
+                }
+            }
+        });
     }
 
+    /** After the Ping, a member changes or joins, and three more are heard of that are not ALIVE. */
     @Property(tries = 40)
     @Check(task = "indirect_probe", rules = "P4")
     void theRelaysAreAliveOthers(
-            @ForAll @IntRange(min = 1, max = 5) int indirectProbes, @ForAll @IntRange(min = 2, max = 9) int members) {
-        SoloMember member = member(5, PATIENT.withIndirectProbes(indirectProbes), members);
-        Peer target = pingIn(member.tick()).target();
-        hear(
-                member,
-                Peer.number(20).suspect(0),
-                Peer.number(21).dead(0),
-                Peer.number(22).left(0));
-        List<String> candidates = new ArrayList<>(names(Peer.numbers(2, members)));
-        candidates.remove(target.toString());
+            @ForAll @IntRange(min = 1, max = 5) int indirectProbes,
+            @ForAll @IntRange(min = 2, max = 9) int members,
+            @ForAll MemberState state) {
+        play(5, PATIENT.withIndirectProbes(indirectProbes), members, scene -> {
+            Peer target = pingIn(scene.nextTick()).target();
+            Peer other = scene.otherThan(target);
+            scene.hear(
+                    other.claim(state, 1),
+                    scene.peer(20).suspect(0),
+                    scene.peer(21).dead(0),
+                    scene.peer(22).left(0));
+            List<Peer> candidates = new ArrayList<>(scene.peers(2, Math.max(3, members)));
+            candidates.removeIf(peer -> peer.equals(target) || peer.equals(other) && state != ALIVE);
 
-        List<String> relays = member.advance(PATIENT.probeTimeout()).receivers(PingReq.class);
+            List<String> relays = scene.pass(PATIENT.probeTimeout()).receivers(PingReq.class);
 
-        expectChoice("relays", relays, indirectProbes, candidates);
+            expectChoice("relays", relays, indirectProbes, names(candidates));
+        });
+    }
+
+    /** Of the three others, only so many are ALIVE. */
+    @Property(tries = 4)
+    @Check(task = "indirect_probe", rules = "P4")
+    void theSuspicionWaitsForTheRelays(@ForAll @IntRange(max = 3) int relays) {
+        play(5, PATIENT, 5, scene -> {
+            Peer target = pingIn(scene.nextTick()).target();
+            scene.hear(Peer.claims(others(scene, 5, target).subList(relays, 3), SUSPECT, 0));
+
+            scene.pass((relays == 0 ? PATIENT.probeTimeout() : PATIENT.probeInterval()).minus(MOMENT));
+            expectState(scene, target, ALIVE, relays == 0 ? "just before probeTimeout" : "just before probeInterval");
+            scene.nextTick();
+
+            expectState(scene, target, SUSPECT, "at probeInterval");
+        });
     }
 
     /** node2 is probed 50 times, so each of the two others is missed with a chance of 0.5^50. */
     @Example
-    @Check(task = "indirect_probe", rules = "P4", falseAlarm = 2e-15)
+    @Check(task = "indirect_probe", rules = "P4", falseAlarm = 6e-15)
     void theRelaysAreRandom() {
-        SoloMember member = member(5, PATIENT.withIndirectProbes(1), 4);
-        Set<String> asked = new TreeSet<>();
-
-        for (int probe = 0; probe < 150; probe++) {
-            Pinged ping = pingIn(member.nextTick());
-            if (ping.target().equals(NODE2)) {
-                asked.addAll(member.advance(PATIENT.probeTimeout().plus(MOMENT)).receivers(PingReq.class));
-            }
-            member.receive(ping.target(), ping.ack());
-        }
-
-        expect("the relays for node2 in 150 periods", List.copyOf(asked)).isEqualTo(List.of("node3", "node4"));
+        play(
+                5,
+                PATIENT.withIndirectProbes(1),
+                4,
+                scene -> expect(
+                                "the relays for " + scene.node2 + " in 150 periods",
+                                relaysIn(150, scene, scene.node2::equals))
+                        .isEqualTo(names(scene.peers(3, 4))));
     }
 
     /** Each probe has 28 candidates. Some pair of members gets all 20 requests with a chance below 406 x (2/28)^20. */
     @Example
-    @Check(task = "indirect_probe", rules = "P4", falseAlarm = 1e-20)
+    @Check(task = "indirect_probe", rules = "P4", falseAlarm = 2e-20)
     void eachProbeDrawsNewRelays() {
-        SoloMember member = member(5, PATIENT.withIndirectProbes(1), 30);
+        play(
+                5,
+                PATIENT.withIndirectProbes(1),
+                30,
+                scene -> assertThat(relaysIn(20, scene, target -> true))
+                        .as("different relays in 20 probes")
+                        .hasSizeGreaterThan(2));
+    }
+
+    @Property(tries = 2)
+    @Check(task = "indirect_probe", rules = "P6")
+    void anAnsweredPingNeedsNoRelays(@ForAll boolean twoAreSuspect) {
+        play(5, PATIENT, 5, scene -> {
+            scene.hear(Peer.claims(scene.peers(2, 3), twoAreSuspect ? SUSPECT : ALIVE, 0));
+
+            for (int period = 0; period < 4; period++) {
+                scene.answeredTick();
+                expect(
+                                "the receivers of a PingReq after the Ack",
+                                scene.untilTick().receivers(PingReq.class))
+                        .isEmpty();
+            }
+        });
+    }
+
+    /** The relay's own claim changes before it forwards the Ack. */
+    @Property(tries = 8)
+    @Check(task = "indirect_probe", rules = "P6")
+    void aForwardedAckCounts(@ForAll @IntRange(max = 1) int which, @ForAll MemberState stateOfRelay) {
+        play(5, PATIENT, 4, scene -> {
+            Pinged ping = pingIn(scene.nextTick());
+            Peer relay = others(scene, 4, ping.target()).get(which);
+            List<Send> requests =
+                    scene.pass(PATIENT.probeTimeout().plus(MOMENT)).sends(PingReq.class);
+
+            expect("the PingReqs at probeTimeout", requests).isNotEmpty();
+            scene.hear(relay.claim(stateOfRelay, 0));
+            scene.receive(relay, ping.ack());
+            scene.nextTick();
+
+            expectState(scene, ping.target(), ALIVE, "at probeInterval");
+        });
+    }
+
+    private static List<Peer> others(Scene scene, int members, Peer target) {
+        return scene.peers(2, members).stream()
+                .filter(peer -> !peer.equals(target))
+                .toList();
+    }
+
+    /** Who is asked in so many periods, each once, while those targets answer only after probeTimeout. */
+    private static List<String> relaysIn(int periods, Scene scene, Predicate<Peer> isSlow) {
         Set<String> asked = new TreeSet<>();
-
-        for (int probe = 0; probe < 20; probe++) {
-            Pinged ping = pingIn(member.nextTick());
-            asked.addAll(member.advance(PATIENT.probeTimeout().plus(MOMENT)).receivers(PingReq.class));
-            member.receive(ping.target(), ping.ack());
+        for (int period = 0; period < periods; period++) {
+            Pinged ping = pingIn(scene.nextTick());
+            if (isSlow.test(ping.target())) {
+                asked.addAll(scene.pass(PATIENT.probeTimeout().plus(MOMENT)).receivers(PingReq.class));
+            }
+            scene.receive(ping.target(), ping.ack());
+            scene.dismissCompany();
         }
-
-        assertThat(asked).as("different relays in 20 probes").hasSizeGreaterThan(2);
-    }
-
-    @Example
-    @Check(task = "indirect_probe", rules = "P6")
-    void anAnsweredPingNeedsNoRelays() {
-        SoloMember member = member(5, PATIENT, 4);
-        member.answeredTick();
-
-        Actions atTimeout = member.advance(PATIENT.probeTimeout());
-
-        expect("the receivers of a PingReq after the Ack", atTimeout.receivers(PingReq.class))
-                .isEmpty();
-    }
-
-    @Example
-    @Check(task = "indirect_probe", rules = "P6")
-    void aForwardedAckCounts() {
-        SoloMember member = member(5, PATIENT, 4);
-        Pinged ping = pingIn(member.tick());
-        List<Send> requests =
-                member.advance(PATIENT.probeTimeout().plus(MOMENT)).sends(PingReq.class);
-
-        expect("the PingReqs at probeTimeout", requests).isNotEmpty();
-        member.receive(requests.get(0).to(), ping.ack());
-        member.nextTick();
-
-        expect("the state of " + ping.target(), member.state(ping.target())).isEqualTo(ALIVE);
+        return List.copyOf(asked);
     }
 }

@@ -5,21 +5,20 @@ import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.LEFT;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
+import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.NODE2;
-import static gossipkit.tests.swim.page.Steps.NODE3;
-import static gossipkit.tests.swim.page.Steps.NODE4;
-import static gossipkit.tests.swim.page.Steps.claimAbout;
-import static gossipkit.tests.swim.page.Steps.hear;
-import static gossipkit.tests.swim.page.Steps.member;
+import static gossipkit.tests.swim.page.Steps.expectInView;
 import static gossipkit.tests.swim.page.Steps.names;
+import static gossipkit.tests.swim.page.Steps.view;
+import static gossipkit.tests.swim.page.Steps.withoutExtras;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
@@ -28,10 +27,10 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.harness.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -54,51 +53,41 @@ public class PageViewChecks {
         expect("the view of a new member", view(member)).isEqualTo(List.of(NODE1.alive(0)));
     }
 
-    @Property(tries = 7)
+    @Property(tries = 14)
     @Check(rules = "J1")
-    void eachSeedGetsYourClaim(@ForAll @IntRange(min = 1, max = 7) int count) {
-        SoloMember member = SoloMember.start();
-        List<Peer> seeds = Peer.numbers(2, count + 1);
+    void eachSeedGetsYourClaim(@ForAll @IntRange(min = 1, max = 7) int count, @ForAll boolean knowsASeed) {
+        play(1, DEFAULTS, knowsASeed ? 2 : 1, scene -> {
+            List<Peer> seeds = scene.peers(2, count + 1);
 
-        Actions actions = member.bootstrap(seeds.stream().map(Peer::address).toList());
+            Actions actions = scene.call(
+                    member -> member.bootstrap(seeds.stream().map(Peer::address).toList()));
 
-        expect("the receivers of a SyncRequest", actions.receivers(SyncRequest.class))
-                .isEqualTo(names(seeds));
-        for (SyncRequest request : actions.messages(SyncRequest.class)) {
-            expect("the sender in the SyncRequest", request.from()).isEqualTo(NODE1.id());
-            expect("the claims in the SyncRequest", request.updates()).contains(NODE1.alive(0));
-        }
+            expect("the receivers of a SyncRequest", actions.receivers(SyncRequest.class))
+                    .isEqualTo(names(seeds));
+            for (SyncRequest request : actions.messages(SyncRequest.class)) {
+                expect("the sender in the SyncRequest", request.from()).isEqualTo(NODE1.id());
+                expect("the claims in the SyncRequest", request.updates()).contains(NODE1.alive(0));
+            }
+        });
     }
 
     @Property(tries = 20)
     @Check(rules = "J2")
     void aSyncRequestIsAnsweredWithTheView(
             @ForAll @IntRange(min = 3, max = 30) int members, @ForAll MemberState stateOfNode3) {
-        SoloMember member = member(1, DEFAULTS, members);
-        hear(member, NODE3.claim(stateOfNode3, 1));
-        Peer newcomer = Peer.number(members + 1);
+        play(1, DEFAULTS, members, scene -> {
+            expectSync(scene, scene.node2);
+            scene.hear(scene.node3.claim(stateOfNode3, 1));
 
-        Actions answer = member.receive(newcomer, newcomer.syncRequest(newcomer.alive(0)));
-
-        expect("the receivers of a Sync", answer.receivers(Sync.class)).isEqualTo(List.of(newcomer.toString()));
-        List<MemberUpdate> claims = answer.messages(Sync.class).get(0).updates();
-        expect("the claims of the view that the Sync lacks", without(view(member), claims))
-                .isEmpty();
-        expect("the claims in the Sync that the view lacks", without(claims, view(member)))
-                .isEmpty();
+            expectSync(scene, scene.peer(members + 1));
+        });
     }
 
-    /** node3 has restarted at another address, and its new claim loses against the old one. */
-    @Example
+    /** A sender that has restarted makes a claim that loses against the old one. */
+    @Property(tries = 5)
     @Check(rules = "J2")
-    void theSyncGoesWhereTheRequestCameFrom() {
-        SoloMember member = member(1, DEFAULTS, 3);
-        Peer restarted = NODE3.moved();
-
-        Actions answer = member.receive(restarted, restarted.syncRequest(restarted.alive(0)));
-
-        expect("the receivers of a Sync", answer.receivers(Sync.class))
-                .isEqualTo(List.of(Wording.receiver(restarted.address())));
+    void theSyncGoesWhereTheRequestCameFrom(@ForAll Sender sender) {
+        play(1, DEFAULTS, 3, scene -> expectSync(scene, sender.in(scene)));
     }
 
     @Property(tries = 256)
@@ -108,91 +97,124 @@ public class PageViewChecks {
             @ForAll @IntRange(max = 3) int firstAge,
             @ForAll MemberState secondState,
             @ForAll @IntRange(max = 3) int secondAge) {
-        SoloMember member = SoloMember.start();
-        MemberUpdate first = claim(firstState, firstAge);
-        MemberUpdate second = claim(secondState, secondAge);
+        play(1, DEFAULTS, 1, scene -> {
+            MemberUpdate first = claim(scene.node3, firstState, firstAge);
+            MemberUpdate second = claim(scene.node3, secondState, secondAge);
 
-        hear(member, first);
-        expect("the claim about node3 in the view", claimAbout(NODE3, member)).isEqualTo(first);
-        hear(member, second);
+            scene.hear(first);
+            expectInView(scene, first);
+            scene.hear(second);
 
-        expect("the claim about node3 in the view", claimAbout(NODE3, member))
-                .isEqualTo(second.supersedes(first) ? second : first);
+            expectInView(scene, second.supersedes(first) ? second : first);
+        });
     }
 
-    @Property(tries = 6)
+    @Property(tries = 45)
     @Check(rules = "M1")
-    void everyMessageIsMerged(@ForAll Kind message) {
-        SoloMember member = member(1, DEFAULTS, 3);
+    void everyMessageIsMerged(@ForAll Kind message, @ForAll Sender sender) {
+        play(1, DEFAULTS, 3, scene -> {
+            Peer peer = sender.in(scene);
+            MemberUpdate[] claims = {scene.node2.alive(0), scene.node3.alive(1), scene.node4.alive(0)};
 
-        // Answering a Ping is task 3, so the call may end at its TODO.
-        Actions.ifWritten(() -> member.receive(NODE2, message.with(NODE2.alive(0), NODE3.alive(1), NODE4.alive(0))));
+            // Answering a Ping is task 3, so the call may end at its TODO.
+            Actions.ifWritten(() -> message.send(scene, peer, claims).answer());
 
-        expect("the claim about node3 in the view", claimAbout(NODE3, member)).isEqualTo(NODE3.alive(1));
-        expect("the claim about node4 in the view", claimAbout(NODE4, member)).isEqualTo(NODE4.alive(0));
+            expectInView(scene, scene.node3.alive(1));
+            expectInView(scene, scene.node4.alive(0));
+        });
     }
 
-    @Property(tries = 32)
+    @Property(tries = 24)
     @Check(rules = "M4")
     void eachChangeOfStateIsReported(
             @ForAll boolean startsSuspect, @ForAll MemberState state, @ForAll @IntRange(max = 2) int incarnation) {
-        SoloMember member = SoloMember.start();
-        MemberUpdate first = NODE3.claim(startsSuspect ? SUSPECT : ALIVE, 1);
-        MemberUpdate second = NODE3.claim(state, incarnation);
+        play(1, DEFAULTS, 1, scene -> {
+            MemberUpdate first = scene.node3.claim(startsSuspect ? SUSPECT : ALIVE, 1);
+            MemberUpdate second = scene.node3.claim(state, incarnation);
 
-        expect("the reports", hear(member, first).changes())
-                .isEqualTo(List.of(new MembershipChange(NODE3.id(), Optional.empty(), first.state())));
-        List<MembershipChange> reports = hear(member, second).changes();
+            expect("the reports", scene.hear(first, scene.node4.alive(0)).changes())
+                    .containsExactlyInAnyOrder(
+                            new MembershipChange(first.id(), Optional.empty(), first.state()),
+                            new MembershipChange(scene.node4.id(), Optional.empty(), ALIVE));
+            List<MembershipChange> reports = scene.hear(second).changes();
 
-        MembershipChange change = new MembershipChange(NODE3.id(), Optional.of(first.state()), state);
-        expect("the reports", reports)
-                .isEqualTo(second.supersedes(first) && state != first.state() ? List.of(change) : List.of());
+            MembershipChange change = new MembershipChange(first.id(), Optional.of(first.state()), state);
+            expect("the reports", reports)
+                    .isEqualTo(second.supersedes(first) && state != first.state() ? List.of(change) : List.of());
+        });
     }
 
-    @Property(tries = 2)
-    @Check(rules = "M4")
-    void aMemberThatComesBackIsReported(@ForAll boolean hasLeft) {
-        SoloMember member = member(1, DEFAULTS, 3);
-        MemberState gone = hasLeft ? LEFT : DEAD;
-        hear(member, NODE3.claim(gone, 0));
-
-        expect("the reports", hear(member, NODE3.alive(1)).changes())
-                .isEqualTo(List.of(new MembershipChange(NODE3.id(), Optional.of(gone), ALIVE)));
-    }
-
+    /** The member goes and comes back twice. */
     @Property(tries = 4)
-    @Check(rules = "V1")
-    void theQueriesReadTheView(@ForAll MemberState stateOfNode3) {
-        SoloMember member = member(1, DEFAULTS, 3);
-        MemberUpdate claim = NODE3.claim(stateOfNode3, 1);
-        hear(member, claim);
-        List<String> alive = names(Peer.numbers(1, stateOfNode3 == ALIVE ? 3 : 2));
+    @Check(rules = "M4")
+    void aMemberThatComesBackIsReported(@ForAll boolean hasLeft, @ForAll boolean asSuspect) {
+        play(1, DEFAULTS, 3, scene -> {
+            MemberState gone = hasLeft ? LEFT : DEAD;
+            MemberState back = asSuspect ? SUSPECT : ALIVE;
 
-        expect("the members in allMembers()", ids(member.allMembers())).isEqualTo(names(Peer.numbers(1, 3)));
-        expect("the members in aliveMembers()", ids(member.aliveMembers())).isEqualTo(alive);
+            for (int life = 1; life <= 2; life++) {
+                scene.hear(scene.node3.claim(gone, life - 1));
+                expect("the reports", scene.hear(scene.node3.claim(back, life)).changes())
+                        .isEqualTo(List.of(new MembershipChange(scene.node3.id(), Optional.of(gone), back)));
+            }
+        });
+    }
+
+    @Property(tries = 16)
+    @Check(rules = "V1")
+    void theQueriesReadTheView(@ForAll MemberState stateBefore, @ForAll MemberState state) {
+        play(1, DEFAULTS, 3, scene -> {
+            expectQueriesAfter(scene.node3.claim(stateBefore, 1), scene);
+            expectQueriesAfter(scene.node3.claim(state, 2), scene);
+        });
+    }
+
+    private static void expectSync(Scene scene, Peer sender) {
+        Actions answer = scene.receive(sender, sender.syncRequest(sender.alive(0)));
+
+        Kind.SYNC_REQUEST.expectUsualAnswer(scene, sender, answer);
+        List<MemberUpdate> claims =
+                withoutExtras(answer.messages(Sync.class).get(0).updates());
+        List<MemberUpdate> view = withoutExtras(view(scene.member));
+        expect("the claims of the view that the Sync lacks", without(view, claims))
+                .isEmpty();
+        expect("the claims in the Sync that the view lacks", without(claims, view))
+                .isEmpty();
+    }
+
+    private static void expectQueriesAfter(MemberUpdate aboutNode3, Scene scene) {
+        scene.hear(aboutNode3);
+        SoloMember member = scene.member;
+        List<Peer> all = List.of(NODE1, scene.node2, scene.node3);
+        List<Peer> alive = all.subList(0, aboutNode3.state() == ALIVE ? 3 : 2);
+
+        expect(
+                        "the members in allMembers()",
+                        ids(withoutExtras(view(member)).stream().map(MemberUpdate::id)))
+                .isEqualTo(names(all));
+        expect(
+                        "the members in aliveMembers()",
+                        ids(member.aliveMembers().stream().map(Member::id)))
+                .isEqualTo(names(alive));
         expect("clusterSize()", member.<Integer>ask("clusterSize()", MembershipProtocol::clusterSize))
                 .isEqualTo(alive.size());
-        for (Peer peer : Peer.numbers(1, 4)) {
+        for (Peer peer : List.of(NODE1, scene.node2, scene.node3, scene.node4)) {
             String query = "isAlive(" + peer + ")";
             expect(query, member.<Boolean>ask(query, protocol -> protocol.isAlive(peer.id())))
-                    .isEqualTo(alive.contains(peer.toString()));
+                    .isEqualTo(alive.contains(peer));
         }
         expect("metadata(node1)", member.metadata(NODE1)).isEqualTo(Map.of());
-        expect("metadata(node3)", member.metadata(NODE3)).isEqualTo(claim.metadata());
-        expect("metadata(node4)", member.metadata(NODE4)).isEqualTo("nothing");
+        expect("metadata(" + scene.node3 + ")", member.metadata(scene.node3)).isEqualTo(aboutNode3.metadata());
+        expect("metadata(" + scene.node4 + ")", member.metadata(scene.node4)).isEqualTo("nothing");
     }
 
-    /** A claim about node3, which has another address in its second incarnation. */
-    private static MemberUpdate claim(MemberState state, int age) {
-        return (age == 1 ? NODE3.moved() : NODE3).claim(state, INCARNATIONS.get(age));
+    /** The peer has another address in its second incarnation. */
+    private static MemberUpdate claim(Peer peer, MemberState state, int age) {
+        return (age == 1 ? peer.moved() : peer).claim(state, INCARNATIONS.get(age));
     }
 
-    private static List<MemberUpdate> view(SoloMember member) {
-        return member.allMembers().stream().map(Member::toUpdate).toList();
-    }
-
-    private static List<String> ids(List<Member> members) {
-        return members.stream().map(entry -> entry.id().value()).sorted().toList();
+    private static List<String> ids(Stream<MemberId> members) {
+        return members.map(MemberId::value).sorted().toList();
     }
 
     private static List<MemberUpdate> without(List<MemberUpdate> claims, List<MemberUpdate> others) {

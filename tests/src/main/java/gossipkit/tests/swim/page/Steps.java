@@ -1,7 +1,11 @@
 package gossipkit.tests.swim.page;
 
+import static gossipkit.tests.swim.page.Expectations.expect;
+
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -12,6 +16,7 @@ import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,24 +30,11 @@ final class Steps {
 
     static final Duration MOMENT = Duration.ofMillis(1);
     static final Peer NODE1 = Peer.number(1);
-    static final Peer NODE2 = Peer.number(2);
-    static final Peer NODE3 = Peer.number(3);
-    static final Peer NODE4 = Peer.number(4);
 
     /** Long enough for a member that sends one claim in each period, and the most-sent one first. */
-    private static final int SPREADING_PERIODS_MAX = 60;
+    private static final int SPREADING_PERIODS_PER_MEMBER = 20;
 
     private Steps() {}
-
-    /** node1 in a cluster of so many ALIVE members. A timer that stops at the TODO of a later task does nothing. */
-    static SoloMember member(int task, GossipConfig config, int members) {
-        return SoloMember.start(config).forTask(task).among(Peer.numbers(2, members));
-    }
-
-    /** A Gossip from node2 brings those claims. */
-    static Actions hear(SoloMember member, MemberUpdate... claims) {
-        return member.receive(NODE2, Peer.gossip(claims));
-    }
 
     /** A claim about node1, which has no metadata. */
     static MemberUpdate aboutNode1(MemberState state, long incarnation) {
@@ -54,9 +46,13 @@ final class Steps {
         return Pinged.in(actions, "P1.one-ping-per-tick");
     }
 
-    /** What the member's view says of that peer. */
-    static Optional<MemberUpdate> claimAbout(Peer peer, SoloMember member) {
-        return member.belief(peer).map(Member::toUpdate);
+    static List<MemberUpdate> view(SoloMember member) {
+        return member.allMembers().stream().map(Member::toUpdate).toList();
+    }
+
+    /** Those claims, but for the ones about the company's extras. */
+    static List<MemberUpdate> withoutExtras(List<MemberUpdate> claims) {
+        return claims.stream().filter(claim -> !Company.isExtra(claim.id())).toList();
     }
 
     /** The claims about {@code subject} in the messages to {@code receiver}, each once. */
@@ -70,23 +66,76 @@ final class Steps {
 
     /** The sorted names of those peers, as {@link Actions#receivers} has them. */
     static List<String> names(List<Peer> peers) {
-        return peers.stream().map(Peer::toString).sorted().toList();
+        return peers.stream()
+                .map(peer -> Wording.receiver(peer.address()))
+                .sorted()
+                .toList();
     }
 
-    /** Fails unless a later tick sends that claim, while all Pings are answered. Telling the suspect is not enough. */
-    static void expectToSpread(SoloMember member, MemberUpdate claim) {
-        boolean isSuspicion = claim.state() == MemberState.SUSPECT;
-        for (int period = 0; period < SPREADING_PERIODS_MAX; period++) {
-            for (Send send : member.answeredTick().sends()) {
-                if (send.message().updates().contains(claim)
-                        && !(isSuspicion && send.to().equals(claim.address()))) {
-                    return;
-                }
-            }
+    /** The Acks to that peer, without their claims. */
+    static List<Ack> acksTo(Peer receiver, Actions actions) {
+        return actions.to(receiver).stream()
+                .filter(Ack.class::isInstance)
+                .map(Ack.class::cast)
+                .map(ack -> new Ack(ack.seq(), ack.from(), List.of()))
+                .toList();
+    }
+
+    static void expectAck(Actions actions, Peer receiver, Ack ack) {
+        expect("the Acks to " + Wording.receiver(receiver.address()), acksTo(receiver, actions))
+                .isEqualTo(List.of(ack));
+    }
+
+    /** Fails unless node1's view has that claim. */
+    static void expectInView(Scene scene, MemberUpdate claim) {
+        Optional<MemberUpdate> held = view(scene.member).stream()
+                .filter(one -> one.id().equals(claim.id()))
+                .findFirst();
+        expect("the claim about " + claim.id() + " in the view", held).isEqualTo(claim);
+    }
+
+    static void expectState(Scene scene, Peer peer, MemberState state, String when) {
+        expect("the state of " + peer + " " + when, scene.member.state(peer)).isEqualTo(state);
+    }
+
+    /** Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is not enough. */
+    static void expectToSpread(Scene scene, MemberUpdate... claims) {
+        List<MemberUpdate> unsent = new ArrayList<>(List.of(claims));
+        scene.watch((message, actions) -> {
+            List<Send> sends = message.isPresent() ? actions.sends(Ping.class) : actions.sends();
+            sends.forEach(send -> unsent.removeIf(claim -> spreads(send, claim)));
+        });
+        scene.answeredTick();
+        scene.dismissCompany();
+        int periods = SPREADING_PERIODS_PER_MEMBER * scene.member.allMembers().size();
+        for (int period = 1; period < periods && !unsent.isEmpty(); period++) {
+            scene.answeredTick();
         }
-        throw new RuleBroken(
-                "M4.winner-is-queued",
-                "a tick that sends " + Wording.of(claim) + (isSuspicion ? " to another member than the suspect" : ""),
-                "none in " + SPREADING_PERIODS_MAX + " periods");
+        if (!unsent.isEmpty()) {
+            MemberUpdate claim = unsent.get(0);
+            String receiver = claim.state() == MemberState.SUSPECT ? " to another member than the suspect" : "";
+            throw new RuleBroken(
+                    "M4.winner-is-queued",
+                    "a tick that sends " + Wording.of(claim) + receiver,
+                    "none in " + periods + " periods");
+        }
+    }
+
+    /** Fails unless a relayed Ping and a probe that are open during the event end as they do without it. */
+    static void expectPingsToOutlast(Scene scene, Runnable event) {
+        Peer silent = pingIn(scene.nextTick()).target();
+        Peer target = scene.otherThan(silent);
+        Pinged relayed = pingIn(scene.receive(scene.node4, scene.node4.pingReq(7, target)));
+
+        event.run();
+
+        expectAck(scene.receive(target, relayed.ack()), scene.node4, target.ack(7));
+        scene.answeredTick();
+        expectState(scene, silent, MemberState.SUSPECT, "at probeInterval");
+    }
+
+    private static boolean spreads(Send send, MemberUpdate claim) {
+        return send.message().updates().contains(claim)
+                && !(claim.state() == MemberState.SUSPECT && send.to().equals(claim.address()));
     }
 }

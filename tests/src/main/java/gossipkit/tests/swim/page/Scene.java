@@ -1,0 +1,233 @@
+package gossipkit.tests.swim.page;
+
+import static gossipkit.tests.swim.page.Circumstance.DUPLICATES;
+import static gossipkit.tests.swim.page.Circumstance.NAMES;
+import static gossipkit.tests.swim.page.Circumstance.OPEN_PROBE;
+import static gossipkit.tests.swim.page.Circumstance.TICKS;
+import static gossipkit.tests.swim.page.Steps.MOMENT;
+
+import gossipkit.swim.GossipAction;
+import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.protocol.PendingTimers;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.Pinged;
+import gossipkit.tests.swim.harness.SoloMember;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The host of node1 in one run of a property. It lets the {@link Company} speak before each step, and during each wait.
+ * A step returns neither the answers to the company nor the reports about it, so a property need not know of it.
+ */
+final class Scene {
+
+    /** The company answers a Ping at the last moment before probeTimeout, so that the Ping is open for long. */
+    private record SlowAck(Duration due, Pinged ping) {}
+
+    final SoloMember member;
+    final Peer node2;
+    final Peer node3;
+    final Peer node4;
+
+    private final boolean hasOddNames;
+    private final Company company = new Company(this);
+    private final Deque<SlowAck> slowAcks = new ArrayDeque<>();
+    private final List<GossipAction> ofStep = new ArrayList<>();
+    private Set<Circumstance> circumstances;
+    private BiConsumer<Optional<GossipMessage>, Actions> watcher = (message, actions) -> {};
+    private Optional<Duration> lastTick = Optional.empty();
+    private Optional<Pinged> lastProbe = Optional.empty();
+
+    /** A timer that stops at the TODO of a later task does nothing. */
+    Scene(int task, GossipConfig config, int members, Set<Circumstance> circumstances) {
+        this.circumstances = circumstances;
+        this.hasOddNames = has(NAMES);
+        this.node2 = peer(2);
+        this.node3 = peer(3);
+        this.node4 = peer(4);
+        this.member = SoloMember.start(config).forTask(task);
+        if (members > 1) {
+            member.learns(peers(2, members));
+        }
+    }
+
+    boolean has(Circumstance circumstance) {
+        return circumstances.contains(circumstance);
+    }
+
+    /** The company falls silent, because endless news may keep a claim waiting in a correct queue. */
+    void dismissCompany() {
+        circumstances = Set.of();
+    }
+
+    /** From now on, passes on what each call returns, and the message that it has handled. The company's count too. */
+    void watch(BiConsumer<Optional<GossipMessage>, Actions> newWatcher) {
+        watcher = newWatcher;
+    }
+
+    Peer peer(int number) {
+        return hasOddNames ? Peer.withSeparators(number) : Peer.number(number);
+    }
+
+    List<Peer> peers(int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj(this::peer).toList();
+    }
+
+    /** node2, or else node3. */
+    Peer otherThan(Peer peer) {
+        return peer.id().equals(node2.id()) ? node3 : node2;
+    }
+
+    /** A Gossip from node2 brings those claims. */
+    Actions hear(MemberUpdate... claims) {
+        return receive(node2, Peer.gossip(claims));
+    }
+
+    Actions receive(Peer sender, GossipMessage message) {
+        return step(() -> {
+            if (has(OPEN_PROBE) && lastTick.isEmpty()) {
+                aside(this::callTick);
+            }
+            interlude();
+            deliver(sender, message);
+        });
+    }
+
+    /** The host calls bootstrap, updateMetadata or leave. */
+    Actions call(Function<SoloMember, Actions> call) {
+        return step(() -> {
+            interlude();
+            keep(watched(call.apply(member)));
+        });
+    }
+
+    Actions pass(Duration time) {
+        return step(() -> {
+            Duration end = member.now().plus(time);
+            runUntil(member.now().plusMillis(time.toMillis() / 3));
+            interlude();
+            runUntil(end);
+        });
+    }
+
+    /** Time passes until the next tick is due. */
+    Actions untilTick() {
+        return pass(tickDue(Duration.ZERO).minus(member.now()));
+    }
+
+    /** The host calls tick, now. */
+    Actions tick() {
+        return step(() -> keep(callTick()));
+    }
+
+    Actions nextTick() {
+        return untilTick().and(tick());
+    }
+
+    /** The next tick; whoever is pinged answers at once. */
+    Actions answeredTick() {
+        Actions actions = nextTick();
+        return actions.and(step(() -> Pinged.all(actions).forEach(ping -> deliver(ping.target(), ping.ack()))));
+    }
+
+    void answeredTicks(int periods) {
+        IntStream.range(0, periods).forEach(period -> answeredTick());
+    }
+
+    private Actions step(Runnable calls) {
+        ofStep.clear();
+        calls.run();
+        ofStep.removeIf(action -> action instanceof MembershipChange change && Company.isExtra(change.member()));
+        return new Actions(ofStep);
+    }
+
+    private void deliver(Peer sender, GossipMessage message) {
+        GossipMessage full = company.amongClaims(message);
+        keep(handle(sender, full));
+        if (has(DUPLICATES)) {
+            aside(() -> handle(sender, full));
+        }
+    }
+
+    private void interlude() {
+        company.interlude(lastProbe).forEach(delivery -> aside(() -> handle(delivery.sender(), delivery.message())));
+    }
+
+    /** A call that the company causes. It may end at a TODO, which only that task's properties hold against it. */
+    private void aside(Supplier<Actions> call) {
+        Actions actions = Actions.ifWritten(call);
+        Duration due = member.now().plus(member.config().probeTimeout()).minus(MOMENT);
+        Pinged.all(actions).forEach(ping -> slowAcks.add(new SlowAck(due, ping)));
+        ofStep.addAll(actions.changes());
+    }
+
+    /** Runs the timers up to the end, and what the company does before the end. */
+    private void runUntil(Duration end) {
+        while (true) {
+            Duration tick = has(TICKS) ? tickDue(MOMENT) : end;
+            Duration ack = slowAcks.isEmpty() ? end : slowAcks.peek().due();
+            Duration next = min(end, min(tick, ack));
+            member.passUntil(next, this::fire);
+            if (next.equals(end)) {
+                return;
+            } else if (next.equals(ack)) {
+                Pinged ping = slowAcks.remove().ping();
+                ofStep.addAll(Actions.ifWritten(() -> handle(ping.target(), ping.ack()))
+                        .changes());
+            } else {
+                aside(this::callTick);
+            }
+        }
+    }
+
+    /** One period after the last tick, but not in the past. The first tick comes after that delay. */
+    private Duration tickDue(Duration delayOfFirst) {
+        Duration due = lastTick.map(member.config().probeInterval()::plus)
+                .orElse(member.now().plus(delayOfFirst));
+        return due.compareTo(member.now()) < 0 ? member.now() : due;
+    }
+
+    private void fire(PendingTimers.Timer timer) {
+        member.setClock(timer.due());
+        keep(watched(member.fire(timer.name())));
+    }
+
+    private Actions callTick() {
+        lastTick = Optional.of(member.now());
+        Actions actions = watched(member.tick());
+        lastProbe = Pinged.all(actions).findFirst();
+        return actions;
+    }
+
+    private Actions handle(Peer sender, GossipMessage message) {
+        Actions actions = member.receive(sender, message);
+        watcher.accept(Optional.of(message), actions);
+        return actions;
+    }
+
+    private Actions watched(Actions actions) {
+        watcher.accept(Optional.empty(), actions);
+        return actions;
+    }
+
+    private void keep(Actions actions) {
+        ofStep.addAll(actions.all());
+    }
+
+    private static Duration min(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

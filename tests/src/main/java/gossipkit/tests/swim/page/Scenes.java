@@ -1,0 +1,50 @@
+package gossipkit.tests.swim.page;
+
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.swim.GossipConfig;
+import gossipkit.tests.Subject;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Plays a property in a quiet cluster, and then with company. A failure keeps only the company that it needs. */
+final class Scenes {
+
+    private Scenes() {}
+
+    /** node1 begins among so many ALIVE members, itself included. */
+    static void play(int task, GossipConfig config, int members, Consumer<Scene> property) {
+        Consumer<Set<Circumstance>> run = company -> property.accept(new Scene(task, config, members, company));
+        run.accept(Set.of());
+        for (Set<Circumstance> company : Circumstance.deal(task, Subject.seedFor("company"))) {
+            try {
+                run.accept(company);
+            } catch (AssertionError | ProtocolCrash failure) {
+                // The report shows the last run.
+                run.accept(shrunk(company, run));
+                throw failure;
+            }
+        }
+    }
+
+    private static Set<Circumstance> shrunk(Set<Circumstance> company, Consumer<Set<Circumstance>> run) {
+        Set<Circumstance> needed = EnumSet.copyOf(company);
+        for (Circumstance circumstance : List.copyOf(company)) {
+            needed.remove(circumstance);
+            if (!fails(needed, run)) {
+                needed.add(circumstance);
+            }
+        }
+        return needed;
+    }
+
+    private static boolean fails(Set<Circumstance> company, Consumer<Set<Circumstance>> run) {
+        try {
+            run.accept(company);
+            return false;
+        } catch (AssertionError | ProtocolCrash failure) {
+            return true;
+        }
+    }
+}
