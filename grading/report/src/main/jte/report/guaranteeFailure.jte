@@ -6,6 +6,9 @@
 @param CheckReport check
 
 @if(check.message().isPresent())
+@if(check.message().get().quote().isPresent())
+<p><span class="soft">The page:</span> ${check.message().get().quote().get()}</p>
+@endif
 <p class="quoted">${check.message().get().found()}</p>
 @endif
 @if(check.diagram().isPresent())

@@ -40,6 +40,11 @@ public final class Subject {
             return false;
         }
 
+        /** False if learners are held to the first page of the instructions, and so do not know the detailed rules. */
+        default boolean knowsDetailedRules() {
+            return true;
+        }
+
         /** The runs that were played on this implementation with this seed. It is asked each time it is bound. */
         default SharedRuns sharedRuns() {
             return new SharedRuns();
@@ -75,6 +80,12 @@ public final class Subject {
     static boolean isInGrader() {
         Maker bound = RunState.current().maker();
         return bound != null && bound.copiesArguments();
+    }
+
+    /** Whether a failure may be explained by the lab's model, which demands more than the first page does. */
+    @API(status = API.Status.INTERNAL)
+    public static boolean knowsDetailedRules() {
+        return RunState.current().requireMaker().knowsDetailedRules();
     }
 
     /** The seed of the grade. Nothing is drawn from it directly: see {@link #seedFor}. */

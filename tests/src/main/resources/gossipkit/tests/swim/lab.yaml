@@ -1604,8 +1604,15 @@ guarantees:
       - Queue and report only a claim that wins. Raise your incarnation only against a wrong claim. From task 8 on,
         retire each update after 3 x L(n) sends.
 
-# A submission that skips one of these tasks misses crashes, or declares running members dead.
 needs:
+  # A report names these tasks if the guarantee breaks, and no check of a task explains that.
+  every-join-is-noticed: [bootstrap, probe_cycle, refutation]
+  every-crash-is-noticed: [bootstrap, probe_cycle, suspicion_timeout, dead_transition]
+  false-suspicions-are-rare: [probe_cycle, ping_ack, suspicion_timeout, indirect_probe]
+  no-running-member-is-declared-dead: [ping_ack, suspicion_timeout, indirect_probe, refutation, dead_transition]
+  a-restarted-member-comes-back: [bootstrap, probe_cycle, refutation, dead_transition]
+  the-cluster-falls-quiet: [bootstrap, suspicion_timeout, refutation, dead_transition]
+  # A submission that skips one of these tasks misses crashes, or declares running members dead.
   F: [bootstrap, probe_cycle, ping_ack, suspicion_timeout]
 
 # A class makes a mistake if one of these checks sees its symptom. For A to E, the first check is the short property
@@ -1645,6 +1652,171 @@ classicMistakes:
 # package gossipkit.tests.swim.page. Each quotes the page, and has three hints.
 page:
   hours: {pass: 2, all: 3}
+  # The page's words for the checks that run in every marking. A letter stands for all checks of that classic mistake.
+  shared:
+    bootstrap.seeds-are-asked-for-their-views:
+      says: Sends each seed a SyncRequest with your claim
+      hints:
+        - Does bootstrap return one SyncRequest for each seed?
+        - Look at the loop over the seeds. A seed is only an address, so you need not know its member.
+        - For each seed, add new Send(seed, new SyncRequest(selfId, List.of(yourEntry.toUpdate()))).
+    probe_cycle.tick-pings-a-member:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - Your class has heard of one other member. Does tick return one Ping, to that member?
+        - Check that handleMessage has stored the member, and that tick leaves out your own entry.
+        - Take the next ALIVE or SUSPECT other member, and return new Send(itsAddress, new Ping(seq, selfId, claims)).
+    probe_cycle.same-inputs-give-same-actions:
+      says: Use the given random, clock and config, and never iterate over a HashMap or HashSet
+      hints:
+        - Two members get the same calls. Does each tick send its Ping, and what can make the two act differently?
+        - Look for new Random(), Collections.shuffle without random, static fields, HashMap, HashSet, Set.of and Map.of.
+        - Use only random and clock. Wherever an order can reach an action, use ArrayList, LinkedHashMap or TreeMap.
+    ping_ack.ping-is-answered-with-an-ack:
+      says: Answers each Ping with an Ack of the same seq
+      hints:
+        - What does handleMessage return for a Ping?
+        - The Ack has the seq of the Ping, and your own id as from. It goes to the address that the Ping came from.
+        - For a Ping, add new Send(from, new Ack(ping.seq(), selfId, claims)).
+    suspicion_timeout.silence-makes-a-suspect:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it
+      hints:
+        - A tick pings a member, which never answers. Where does your class notice that the Ack is missing?
+        - Remember the seq and the target of each Ping. The target becomes SUSPECT, and not DEAD at once.
+        - Set a timer of probeInterval with each Ping. If no Ack has come by then, merge a SUSPECT claim at the target's
+          incarnation.
+    indirect_probe.silence-asks-the-relays:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - A tick pings a member, which never answers. What does your class send config.probeTimeout() later?
+        - Ask the others before you suspect the target. Each PingReq names the silent member as its target.
+        - Set a timer of probeTimeout with each Ping. If no Ack has come by then, send PingReq(seq, selfId, target) to
+          ALIVE others.
+    refutation.suspicion-of-oneself-is-refuted:
+      says: you become ALIVE at its incarnation plus 1. Your Ack or Sync tells the sender so, or else a Gossip
+      hints:
+        - A Gossip says that you are SUSPECT. Does your class raise its incarnation, and tell the sender?
+        - Treat a claim about your own id separately in the merge. At the same incarnation, ALIVE loses against SUSPECT.
+        - Store yourself as ALIVE at claim.incarnation() + 1, and send that claim in a Gossip to the address from.
+    dead_transition.a-suspicion-that-runs-out-is-death:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n)
+      hints:
+        - A member is SUSPECT, and never refutes. What makes it DEAD in your view?
+        - Each suspicion needs a deadline, whether it comes from your own Ping or from a claim that you hear.
+        - Set a timer wherever you store a SUSPECT claim. If the view still has that claim when it fires, merge a DEAD
+          one.
+    metadata_propagation.metadata-reaches-another-member:
+      says: updateMetadata stores the pair, raises your incarnation, and sends your claim in a Gossip
+      hints:
+        - Does updateMetadata send the one other member a Gossip, and does that member store the metadata in it?
+        - Build the Gossip after you have stored the pair. Your merge must keep the metadata of a claim.
+        - Store your entry with the new pair and your incarnation plus 1. Send its toUpdate() to up to fanout active
+          others.
+    leave.the-goodbye-is-announced:
+      says: leave raises your incarnation, makes you LEFT, and sends that claim in the same way
+      hints:
+        - Does leave send the one other member a Gossip, and does that say that you have LEFT?
+        - Change your own claim before you build the Gossip. No tick will send it later.
+        - Store yourself as LEFT at your incarnation plus 1, and send that claim as updateMetadata sends its claim.
+    fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout:
+      says: Each Ping carries queued claims ... No call sends more than fanout messages
+      hints:
+        - Your class has just heard news. Does the Ping of the next tick carry some, and what else does that tick send?
+        - A claim that changes your view goes into the queue. A tick needs no message but its Ping.
+        - Fill the Ping from the queue, up to maxPiggyback. If a tick sends more, send at most fanout - 1 messages, to
+          active others.
+    fanout_limit.a-ping-does-not-carry-all-the-news:
+      says: Only a Sync carries more than maxPiggyback claims
+      hints:
+        - Your class has just heard of many members. Does its tick send one Ping, and how many claims does that carry?
+        - Read the limit from config.maxPiggyback(). The claims that do not fit stay queued for later messages.
+        - Sort the queue by the number of sends, and put only its first config.maxPiggyback() claims into the Ping.
+    A:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - Another member was ALIVE. Why did your class suspect the target without asking that member to ping it?
+        - Every Ping without an Ack needs its PingReqs, not only the first one. Look at what can stop them.
+        - Set a timer of probeTimeout with each Ping. If no Ack has come by then, send the PingReqs, and keep waiting.
+    B:
+      says: you become ALIVE at its incarnation plus 1
+      hints:
+        - Does the claim with which you refute supersede the claim that you refute?
+        - At the same incarnation, ALIVE loses. The refuted claim can have a higher incarnation than yours.
+        - Store yourself as ALIVE at claim.incarnation() + 1 first, and then build the message with your claim.
+    C:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it
+      hints:
+        - Which state does your class store and report when an Ack is missing?
+        - A member that is DEAD at once has no time to refute.
+        - Merge a SUSPECT claim when the Ack is missing. Make the member DEAD only when the time of that suspicion is
+          over.
+    D:
+      says: No call sends more than fanout messages, apart from PingReqs, SyncRequests and what you relay
+      hints:
+        - Why does this call, or a timer after it, send more messages in a larger cluster?
+        - Look for a loop over all members or all news, and for a limit that is computed from their number.
+        - Send a Gossip to at most config.fanout() members, and a PingReq to at most config.indirectProbes().
+    E:
+      says: Only a Sync carries more than maxPiggyback claims
+      hints:
+        - Why does this message carry more claims when there is more news?
+        - Look for code that puts the whole queue or the whole view into a Ping, an Ack, a PingReq or a Gossip.
+        - Choose the claims of these messages in one method, and cut its list at config.maxPiggyback().
+    F:
+      says: All declare a crashed member dead ... No running member is declared dead
+      hints:
+        - No message is lost here. Was a member suspected although it answered, or did a crashed one stay active?
+        - Follow one Ping to that member. An Ack with its seq must prevent the suspicion, and silence must cause it.
+        - Compare ids with equals. Give each suspicion a timer, also one that you only hear of, and merge DEAD when it
+          fires.
+    guarantee.every-join-is-noticed:
+      says: All members learn of one that joins
+      hints:
+        - Only the seed gets the SyncRequest of a newcomer. How do the other members hear of it?
+        - Follow the newcomer's claim from its SyncRequest (task 1) into the queue, and from there into your Pings (task
+          6).
+        - Merge the claims of every message, and queue each one that changes your view. Let each Ping carry the
+          least-sent ones.
+    guarantee.every-crash-is-noticed:
+      says: All declare a crashed member dead. Remember the dead for deadRetention, or an old claim brings them back
+      hints:
+        - The crashed member answers nothing. Who pings it, who suspects it, and what ends the suspicion?
+        - Follow it from a Ping (task 2) to SUSPECT (task 4) and to DEAD (task 7). Several members can be suspects at
+          once.
+        - Give each suspicion a timer of its own, and report each change. Keep the DEAD entry, and store only claims
+          that supersede it.
+    guarantee.false-suspicions-are-rare:
+      says: Lost messages rarely make a running member a suspect
+      hints:
+        - When a link loses a Ping or its Ack, which other way can the answer take, and how long do you wait?
+        - Follow a PingReq (task 5) to the relay, its forwarded Ack (task 3), and the requester's wait (task 4). A relay
+          can tick in between.
+        - At probeTimeout, ask the relays and keep waiting. As a relay, remember each PingReq until its Ack can have
+          come.
+    guarantee.no-running-member-is-declared-dead:
+      says: No running member is declared dead. Put a suspicion into each Ping and Ack to the suspect, relayed ones too,
+        so that it can refute. The timer of an earlier suspicion must not end a later one
+      hints:
+        - Why was that member taken for dead? If it was a suspect, how long did it have to refute, and who heard that?
+        - Follow the suspicion to the suspect (task 7), and its refutation to all others (task 6). What does the old
+          timer do then?
+        - Wait the whole time of task 7, and queue each refutation. Make a member DEAD only if it is still SUSPECT at
+          that incarnation.
+    guarantee.a-restarted-member-comes-back:
+      says: A member that restarts at incarnation 0 is taken back. Tell it in your Ack or Sync that it is DEAD
+      hints:
+        - The new process starts at incarnation 0, and the others remember the old one. Which claim wins, and how?
+        - Look at the Sync that answers it (task 1), at its refutation (task 6), and at how the others merge that.
+        - A Sync has the DEAD members too. The member refutes that claim, and ALIVE at the higher incarnation supersedes
+          DEAD.
+    guarantee.the-cluster-falls-quiet:
+      says: When nothing happens, the cluster falls quiet
+      hints:
+        - Look at the end of the run. Which change or which message still comes, and what causes it?
+        - An old claim must cause nothing, about another member (task 1) or about you (task 6). An Ack prevents the
+          suspicion (task 4).
+        - Queue and report only a claim that changes your view. Do not refute your own claim, or one below your
+          incarnation.
   # These two play the shared histories, which take most of a grade's time. The other checks find their mistakes too.
   without: [indirect_probe.no-history-skips-the-relays, refutation.no-history-has-a-losing-refutation]
   checks:

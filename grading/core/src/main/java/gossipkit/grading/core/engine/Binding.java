@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -122,6 +123,11 @@ public final class Binding implements Subject.Maker {
     @Override
     public boolean copiesArguments() {
         return true;
+    }
+
+    @Override
+    public boolean knowsDetailedRules() {
+        return subject.lab().marking() != Marking.PAGE;
     }
 
     /** A pipe makes copies anyway. */

@@ -32,7 +32,7 @@ public final class Fingerprint {
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
             + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category|dependsOn)\\b"
             + "|/exercise/imported/(files|hidden|resources|workingDirectory)\\b"
-            + "|/classicMistakes/[^/=]+/name=|/page/(hours|checks/[^/=]+/hints)\\b");
+            + "|/classicMistakes/[^/=]+/name=|/page/(hours|shared|checks/[^/=]+/hints)\\b");
     /** The values of lab.yaml that a batch reapplies to cached grades, so that a change needs no regrade. */
     static final Pattern MARKING = Pattern.compile(
             "/(title|place|(page/)?hours|passMark|needs)\\b|/(exercise|bonus)/items/[^/=]+/(points=|weights/)");

@@ -79,7 +79,7 @@ public final class CheckCatalogue {
         } else if (check.isGuarantee()) {
             return lab.decidesPass(check.id());
         }
-        return lab.statement(check.id()).isPresent()
+        return lab.isPageProperty(check.id())
                 || lab.onlySeeksSymptom(check.id())
                 || check.essential()
                 || check.hidden()

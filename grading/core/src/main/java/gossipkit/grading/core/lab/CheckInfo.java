@@ -26,7 +26,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * @param lab whose check it is
  * @param id the item's id, a dot, and the method's name in kebab case
  * @param item what it counts for
- * @param rules the rules that it checks; none for a property of the first page, which has a share of its own
+ * @param rules the rules that it checks; none if it quotes the first page
  * @param essential whether the item is worth nothing without it
  * @param hidden whether learners are not to know more of it than its outcome
  * @param hints from a question to nearly the answer

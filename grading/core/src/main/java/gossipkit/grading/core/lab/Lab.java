@@ -146,17 +146,30 @@ public record Lab(
         return marking() == Marking.PAGE && !task.bonus();
     }
 
-    /** The ids of the first page's properties, in the order of lab.yaml; none unless the course marks by that page. */
+    private Optional<FirstPage> pageInForce() {
+        return page.filter(any -> marking() == Marking.PAGE);
+    }
+
+    /** The ids of the checks that have a {@link #statement}: the shared ones, then the properties as in lab.yaml. */
     List<String> statementIds() {
-        return marking() == Marking.PAGE
-                ? List.copyOf(page.orElseThrow().statements().keySet())
-                : List.of();
+        return pageInForce().stream()
+                .flatMap(first -> Stream.of(first.shared(), first.statements()))
+                .flatMap(byId -> byId.keySet().stream())
+                .toList();
+    }
+
+    /** Whether the course marks by the first page, and the check with that id is one of that page's own. */
+    public boolean isPageProperty(String checkId) {
+        return pageInForce()
+                .filter(first -> first.statements().containsKey(checkId))
+                .isPresent();
     }
 
     /** The sentence of the first page that the check with that id tests, if the course marks by that page. */
     public Optional<Clause> statement(String checkId) {
-        return page.filter(any -> marking() == Marking.PAGE)
-                .map(first -> first.statements().get(checkId));
+        return pageInForce()
+                .map(first ->
+                        first.statements().getOrDefault(checkId, first.shared().get(checkId)));
     }
 
     /** That sentence as a rule with the check's id, for the tables of a cohort. It is numbered after the lab's rules. */

@@ -13,12 +13,13 @@ public final class Prerequisites {
     private static final String GUARANTEES = "guarantees";
 
     private final Lab lab;
-    private final Map<String, List<Item>> needs = new HashMap<>(); // by GUARANTEES, or by a mistake's letter
+    private final Map<String, List<Item>> needs = new HashMap<>(); // by GUARANTEES, a guarantee's name or a letter
 
-    /** @throws UsageError if {@code lab.yaml} names a task or a mistake that the lab does not have */
+    /** @throws UsageError if {@code lab.yaml} names a task, a guarantee or a mistake that the lab does not have */
     Prerequisites(Lab lab, CardNode labYaml) {
         this.lab = lab;
         List<String> keys = new ArrayList<>(List.of(GUARANTEES));
+        lab.guarantees().forEach(guarantee -> keys.add(nameOf(guarantee.check())));
         lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
         labYaml.find("needs")
                 .ifPresentOrElse(
@@ -61,6 +62,15 @@ public final class Prerequisites {
             }
         }
         return needs.getOrDefault(GUARANTEES, first);
+    }
+
+    /** The tasks that the guarantee with that check needs: by default those that all guarantees need. */
+    public List<Item> ofGuarantee(String checkId) {
+        return needs.getOrDefault(nameOf(checkId), ofGuarantees());
+    }
+
+    private static String nameOf(String guaranteeCheck) {
+        return guaranteeCheck.substring(guaranteeCheck.indexOf('.') + 1);
     }
 
     /**

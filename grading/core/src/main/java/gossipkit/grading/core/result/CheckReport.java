@@ -134,7 +134,11 @@ public record CheckReport(
 
     /** Whether the run of a guarantee has measured the opposite. A run that is stopped for a flood names a rule. */
     public boolean breaksGuarantee() {
-        return outcome == Outcome.FAILED && message.flatMap(Message::rule).isEmpty();
+        return outcome == Outcome.FAILED && !blamesRule();
+    }
+
+    private boolean blamesRule() {
+        return message.flatMap(told -> told.failure().rule()).isPresent();
     }
 
     /** The TODO that stopped it, if one did. */
@@ -157,10 +161,9 @@ public record CheckReport(
         return classicMistake().isPresent();
     }
 
-    /** Whether it is a failure of a property of the first page. */
+    /** Whether only the first page explains its failure, as with each of that page's properties. */
     boolean quotesPage() {
-        return message.filter(told -> told.rule().isEmpty() && told.clause().isPresent())
-                .isPresent();
+        return message.flatMap(Message::quote).isPresent() && !blamesRule();
     }
 
     /** Whether it ran only to find a classic mistake, and failed in another way. The cause may lie in any task. */

@@ -171,6 +171,19 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
+    /**
+     * The tasks that the {@linkplain #leadingGuarantee leading guarantee} needs, if no task's failure explains it. A
+     * course that marks by all rules gets them only with a full score, since its lost points are a better lead.
+     */
+    public List<Item> tasksOfLeadingGuarantee() {
+        boolean hasNoLead = nextTask().filter(task -> !task.item().bonus()).isEmpty()
+                && (report.lab().marking().isShort() || report.hasFullScore());
+        return leadingGuarantee()
+                .filter(any -> hasNoLead && report.isOfWholeLab())
+                .map(guarantee -> Prerequisites.of(report.lab()).ofGuarantee(guarantee.id()))
+                .orElse(List.of());
+    }
+
     /** The guarantee that prevents the pass, if the points suffice and there is no classic mistake. */
     public Optional<CheckReport> leadingGuarantee() {
         return report.unmetGuarantees().stream()

@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Rule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +63,8 @@ public record GuaranteeReport(
                 .filter(failed -> failed.endangers(guarantee))
                 .findFirst()
                 .flatMap(CheckReport::message)
-                .map(Message::failure)
-                .flatMap(Failure::rule);
+                .flatMap(Message::rule)
+                .map(Rule::id);
         Optional<CheckReport> atScale = report.guarantees().stream()
                 .filter(run -> run.id().equals(guarantee.checkAtScale()))
                 .findFirst();

@@ -44,6 +44,7 @@ final class HintSelector {
             case TIMED_OUT -> TIMEOUT_HINTS;
             default ->
                 failure.flatMap(Failure::clause)
+                        .filter(any -> check.lab().statement(check.id()).isEmpty())
                         .flatMap(check.lab()::clause)
                         .map(clause -> withHintOfExample(clause, check))
                         .orElse(check.hints());

@@ -27,6 +27,9 @@ public record Message(
         Optional<String> mistake,
         Optional<String> clause) {
 
+    /** The label of the part that quotes the first page. */
+    public static final String PAGE_LABEL = "the page";
+
     /** So much of what was expected, and of what was found, is always told. */
     private static final int PART_CHARS_MIN = 40;
 
@@ -34,18 +37,21 @@ public record Message(
 
     /** What the card of that lab makes of a failure of that check. */
     static Message of(Lab lab, String check, Failure failure) {
+        Optional<String> mistake = lab.classicMistakes().stream()
+                .filter(one -> shows(one, check, failure))
+                .findFirst()
+                .map(ClassicMistake::toString);
         Optional<String> statement = lab.statement(check).map(Clause::sentence);
         if (statement.isPresent()) {
-            return new Message(Optional.empty(), failure.withoutRule(), Optional.empty(), Optional.empty(), statement);
+            // The failure of a shared check keeps its rule unseen: that tells classic mistakes and common causes.
+            Failure kept = lab.isPageProperty(check) ? failure.withoutRule() : failure;
+            return new Message(Optional.empty(), kept, Optional.empty(), mistake, statement);
         }
         return new Message(
                 failure.rule().flatMap(lab::rule),
                 failure,
                 lab.guarantee(check).map(Guarantee::sentence),
-                lab.classicMistakes().stream()
-                        .filter(mistake -> shows(mistake, check, failure))
-                        .findFirst()
-                        .map(ClassicMistake::toString),
+                mistake,
                 failure.clause().flatMap(lab::clause).map(Clause::sentence));
     }
 
@@ -78,6 +84,11 @@ public record Message(
         return parts;
     }
 
+    /** The words of the first page that the check tests, if the course marks by that page. */
+    public Optional<String> quote() {
+        return clause.filter(any -> rule.isEmpty());
+    }
+
     /** The arguments with which a property has failed. They do not matter if the class stopped at a TODO. */
     public Optional<String> counterexample() {
         return failure.arguments().filter(any -> failure.todo().isEmpty());
@@ -91,7 +102,7 @@ public record Message(
         clause.or(() -> rule.map(Rule::sentence))
                 .filter(any -> failure.todo().isEmpty())
                 .ifPresent(
-                        sentence -> parts.add(new Part(rule.map(Message::label).orElse("the page"), sentence)));
+                        sentence -> parts.add(new Part(rule.map(Message::label).orElse(PAGE_LABEL), sentence)));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));
         if (!failure.awkward().isEmpty() && failure.todo().isEmpty()) {

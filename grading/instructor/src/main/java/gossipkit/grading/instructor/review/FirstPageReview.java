@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CheckMethod;
 import gossipkit.grading.core.lab.Clause;
 import gossipkit.grading.core.lab.FirstPage;
@@ -11,6 +13,7 @@ import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks for {@code kit verify} that the key {@code page} of lab.yaml fits the properties and the instructions. */
 final class FirstPageReview {
@@ -31,6 +34,7 @@ final class FirstPageReview {
     static Finding review(KitFolder kit, Lab lab) {
         FirstPageReview review = new FirstPageReview(kit, lab);
         review.reviewProperties();
+        review.reviewSharedChecks();
         review.reviewStatements();
         return Finding.of(
                 "each property quotes the first page", review.page.statements().size() + " properties", review.flaws);
@@ -55,17 +59,44 @@ final class FirstPageReview {
         }
     }
 
+    /** What a course adds to the lab has the words that its author gives it. */
+    private void reviewSharedChecks() {
+        CheckCatalogue catalogue = CheckCatalogue.unverified(lab);
+        List<String> ids = Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
+                .filter(check -> !check.hidden() && !ActiveCourse.adds(lab.id(), check.type()))
+                .map(CheckInfo::id)
+                .toList();
+        ids.stream()
+                .filter(id -> lab.statement(id).isEmpty())
+                .forEach(id -> flaws.add(
+                        card.flaw("list " + id + " below \"shared\", or its failures cite the rules", "\npage:")));
+        page.shared().keySet().stream()
+                .filter(id -> !ids.contains(id) && !lab.terms().dropsCheck(id))
+                .forEach(id -> addFlaw(id, "is no check that runs with \"rules: page\""));
+    }
+
     private void reviewStatements() {
         String instructions = LabFileText.read(kit.instructions(lab).resolve("README.md"))
                 .text()
+                .split(FirstPage.END_HEADING)[0]
                 .replaceAll("[`*]", "")
                 .replaceAll("\\s+", " ");
-        for (Clause statement : page.statements().values()) {
-            if (!instructions.contains(statement.sentence())) {
-                addFlaw(statement.id(), "must quote README.md, which does not say \"" + statement.sentence() + "\"");
+        Stream.concat(page.shared().values().stream(), page.statements().values().stream())
+                .distinct()
+                .forEach(statement -> reviewStatement(statement, instructions));
+    }
+
+    private void reviewStatement(Clause statement, String instructions) {
+        for (String quote : statement.sentence().split(" \\.\\.\\. ")) {
+            if (!instructions.contains(quote)) {
+                addFlaw(statement.id(), "must quote README.md, whose first page does not say \"" + quote + "\"");
             }
-            LabYamlReview.problemOfCountOrWording(statement.hints()).ifPresent(what -> addFlaw(statement.id(), what));
         }
+        LabYamlReview.problemOfCountOrWording(statement.hints()).ifPresent(what -> addFlaw(statement.id(), what));
+        statement.hints().stream()
+                .flatMap(hint -> Stream.of(hint.split("\\W+")))
+                .filter(word -> lab.rule(word).isPresent() && !instructions.contains(word))
+                .forEach(rule -> addFlaw(statement.id(), "cites the rule " + rule + ", which the first page lacks"));
     }
 
     private void addFlaw(String check, String what) {

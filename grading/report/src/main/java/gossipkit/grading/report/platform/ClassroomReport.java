@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.ReportMark;
+import gossipkit.grading.report.text.Result;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class ClassroomReport {
 
     /** @param account how the mark was computed, or why there is none, a line each */
     static String of(GradeReport report, String subject, int hintSteps, Optional<Points> mark, List<String> account) {
-        String why = account.isEmpty() ? ReportMark.line(report).orElse("") : String.join("\n", account);
+        String why = account.isEmpty() ? whyLower(report) : String.join("\n", account);
         ItemText texts = new ItemText(subject, hintSteps);
         String command = KitCommand.IN_FILES.line("grade", subject)
                 + (report.header().seed().isPresent()
@@ -49,6 +50,14 @@ final class ClassroomReport {
             json = write(report, texts, command, mark, why, chars);
         }
         return json;
+    }
+
+    /** Guarantees have no tests here, so the headline says where to look if only one of them fails. */
+    private static String whyLower(GradeReport report) {
+        boolean namesTasks = !report.diagnosis().tasksOfLeadingGuarantee().isEmpty();
+        return ReportMark.line(report)
+                .map(line -> namesTasks ? Result.of(report) + "\n" + line : line)
+                .orElse("");
     }
 
     private static String write(

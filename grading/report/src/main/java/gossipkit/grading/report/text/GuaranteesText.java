@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
+import gossipkit.grading.core.result.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -155,9 +156,13 @@ public final class GuaranteesText {
     }
 
     private List<String> found(CheckReport check) {
-        return check.message()
-                .map(message -> Labelled.lines("found", message.found(), paint.columns()))
-                .orElse(List.of());
+        List<String> lines = new ArrayList<>();
+        check.message().ifPresent(message -> {
+            message.quote()
+                    .ifPresent(quote -> lines.addAll(Labelled.lines(Message.PAGE_LABEL, quote, paint.columns())));
+            lines.addAll(Labelled.lines("found", message.found(), paint.columns()));
+        });
+        return lines;
     }
 
     /** If only one hint is shown, that of a broken rule is preferred, since a guarantee can break for many reasons. */

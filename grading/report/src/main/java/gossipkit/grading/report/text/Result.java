@@ -234,7 +234,7 @@ public final class Result {
         if (!isOfOneTask(report)) {
             return open.map(task -> OpenTodos.first(task, todo -> todo.isOf(task.item()))
                             .orElse(nameOf(task.item())))
-                    .or(() -> report.diagnosis().leadingGuarantee().map(CheckReport::id));
+                    .or(() -> report.diagnosis().leadingGuarantee().map(check -> check.id() + neededTasks(report)));
         }
         Item graded = report.items().get(0).item();
         return open.isPresent()
@@ -265,8 +265,17 @@ public final class Result {
                         .filter(check -> check.breaksGuarantee() == first.breaksGuarantee())
                         .count()
                 - 1;
-        return "the guarantee \"" + GuaranteeReport.of(report, first).sentence() + "\""
+        return "the guarantee \"" + GuaranteeReport.of(report, first).sentence() + "\"" + neededTasks(report)
                 + (more == 0 || isCrash(first) ? "" : " and " + more + " more");
+    }
+
+    /** What follows the name of a guarantee that alone prevents the pass: {@code (it needs tasks 2, 4 and 7)}. */
+    private static String neededTasks(GradeReport report) {
+        List<String> tasks = report.diagnosis().tasksOfLeadingGuarantee().stream()
+                .map(Item::task)
+                .toList();
+        String list = String.join(", ", tasks).replaceFirst(", (\\d+)$", " and $1");
+        return tasks.isEmpty() ? "" : " (it needs " + (tasks.size() == 1 ? "task " : "tasks ") + list + ")";
     }
 
     private static boolean isCrash(CheckReport check) {
