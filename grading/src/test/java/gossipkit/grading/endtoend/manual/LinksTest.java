@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,18 @@ class LinksTest {
     @Tag("weekly")
     void aHandoutOfAllLabsHasNoBrokenLink(@TempDir Path folder) throws IOException {
         assertThat(new Links().brokenIn(handOut("all", folder))).isEmpty();
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aHandoutOfOnePageHasNoBrokenLink(@TempDir Path folder) throws Exception {
+        Path course = Files.createDirectory(folder.resolve("course"));
+        Files.writeString(course.resolve("course.yaml"), "labs: {swim: {rules: page}}");
+        new WorkingFolder(folder).kit(0, "handout handout --lab swim --course course");
+        Path handout = folder.resolve("handout");
+
+        assertThat(handout.resolve("exercise/swim/RULES.md")).exists();
+        assertThat(new Links().brokenIn(handout)).isEmpty();
     }
 
     @Test

@@ -79,6 +79,17 @@ class SchemasTest {
                 .hasSameTextualContentAs(Schemas.FOLDER.resolve("course.schema.json"));
     }
 
+    @Test
+    void aNewCourseShowsTheShortLabInACommentThatCanBeSwitchedOn(@TempDir Path folder) {
+        KitRun.of("course", "new", folder).ending(0);
+        String settings = TextFile.read(folder.resolve("course.yaml"));
+
+        assertThat(settings).containsOnlyOnce("# rules: page");
+        assertThat(Schemas.yamlToJson(settings.replace("# rules: page", "rules: page")))
+                .asString()
+                .containsPattern("\"swim\"\\s*:\\s*\\{\\s*\"rules\"\\s*:\\s*\"page\"");
+    }
+
     private static String schemaOf(String yaml) {
         return yaml.lines().findFirst().orElseThrow().replace("# yaml-language-server: $schema=", "");
     }

@@ -52,7 +52,8 @@ public final class NewCourse {
         String points = lab.items().stream()
                 .map(item -> "      # " + item.id() + ": " + item.points() + (item.bonus() ? "  # bonus" : "") + "\n")
                 .collect(Collectors.joining());
-        return "\n  " + lab + ":\n    # deadline: 2027-03-01 23:59 CET\n    # passMark: " + lab.passMark()
+        String byPage = lab.page().isPresent() ? "\n    # rules: page" : "";
+        return "\n  " + lab + ":\n    # deadline: 2027-03-01 23:59 CET\n    # passMark: " + lab.passMark() + byPage
                 + "\n    points:\n" + points;
     }
 }

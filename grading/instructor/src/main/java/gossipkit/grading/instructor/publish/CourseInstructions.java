@@ -22,7 +22,7 @@ final class CourseInstructions {
             "(To\\s+pass,\\s+you\\s+need\\s+|Pour\\s+réussir,\\s+il\\s+vous\\s+faut\\s+)\\d+([^.]*\\.)");
     private static final Pattern GUARANTEES_HEADING = Pattern.compile("(?m)^#+ (Guarantees|Garanties)$");
     private static final Pattern MISTAKES_HEADING = Pattern.compile("(?m)^## .*(classic mistakes|erreurs classiques)$");
-    private static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
+    static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
 
     /** Sentences that state sums of points, which are wrong once the course changes the points. */
     private static final Pattern POINTS_SUM =
@@ -41,7 +41,6 @@ final class CourseInstructions {
     private static final Pattern ENOUGH_TO_PASS =
             Pattern.compile("(This page is enough to pass\\. |Cette page suffit pour réussir\\. )([^.]*\\.)");
     private static final Pattern MARKING_HEADING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
-    private static final Pattern DETAILS_HEADING = Pattern.compile("(?m)^## (The lab in detail|L'exercice en détail)$");
     private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
 
     private static final Pattern GUIDE =
@@ -106,14 +105,14 @@ final class CourseInstructions {
     /** Rewrites or removes what holds only if all rules earn points: their hours, the guide, and the debrief's start. */
     private String forShortLab(String page, Words words) {
         boolean byPage = lab.marking() == Marking.PAGE;
-        String text = ENOUGH_TO_PASS.matcher(page).replaceAll("$1" + words.rulesAreAdvice());
+        String text =
+                ENOUGH_TO_PASS.matcher(page).replaceAll(byPage ? words.pageIsAll() : "$1" + words.rulesAreAdvice());
         text = HOURS.matcher(text).replaceAll("");
         text = GUIDE.matcher(text).replaceAll("");
         text = text.replace("exercise/" + lab + "/GUIDE.md", "exercise/" + lab + "/README.md")
                 .replace("Your class keeps all rules. This page shows what follows from them", Words.DEBRIEF)
                 .replace("Rules that count", byPage ? "Rules in detail" : "Rules that are checked")
                 .replace("ègles qui comptent", byPage ? "ègles en détail" : "ègles contrôlées");
-        text = byPage ? addBelow(DETAILS_HEADING, text, words.details()) : text;
         return addBelow(MARKING_HEADING, text, noteOnMarking(words));
     }
 
@@ -225,7 +224,7 @@ final class CourseInstructions {
     }
 
     /** Adds the note as a block quote below the first heading that matches. */
-    private static String addBelow(Pattern heading, String page, String note) {
+    static String addBelow(Pattern heading, String page, String note) {
         return heading.matcher(page).replaceFirst(found -> Matcher.quoteReplacement(found.group() + "\n\n> " + note));
     }
 
@@ -249,7 +248,7 @@ final class CourseInstructions {
             String essentialsOnly,
             String rulesAreAdvice,
             String byPage,
-            String details,
+            String pageIsAll,
             String hours,
             String to,
             MarkingNotice marking) {
@@ -285,8 +284,7 @@ final class CourseInstructions {
                 "In your course, the rules after it earn no points.",
                 "In your course, the statements of the first page take the place of the detailed rules. All 100 points"
                         + " need only that page.",
-                "The rest of this file is for a course that marks by all rules. Yours runs neither their checks, nor"
-                        + " random histories, nor the guarantees' runs with later tasks.",
+                "This page is the whole lab.",
                 "Time (estimated): %s hours",
                 " to ",
                 MarkingNotice.ENGLISH);
@@ -314,8 +312,7 @@ final class CourseInstructions {
                 "Dans votre cours, les règles qui la suivent ne rapportent pas de points.",
                 "Dans votre cours, les énoncés de la première page remplacent les règles détaillées. Cette page suffit"
                         + " pour les 100 points.",
-                "La suite de ce fichier vaut pour un cours qui note toutes les règles. Le vôtre n'exécute ni leurs"
-                        + " contrôles, ni les historiques aléatoires, ni les garanties avec les tâches suivantes.",
+                "Cette page est tout l'énoncé.",
                 "Durée (estimée) : %s heures",
                 " à ",
                 MarkingNotice.FRENCH);

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.util.List;
@@ -38,6 +39,9 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
             if (path.matches("exercise/" + lab + "/[^/]*\\.md")) {
                 files.add(path, instructions.page(FilenameUtils.getName(path), MovedPages.redirect(files.text(path))));
             }
+        }
+        if (lab.marking() == Marking.PAGE) {
+            new OnePageHandout(lab, files).rewrite();
         }
     }
 

@@ -19,7 +19,8 @@ java: 17
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
 #   dropChecks   faulty checks that are not graded, as [TASK.CHECK]. The task's other checks share its points
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
-#   rules        false gives a task all its points if its essential checks pass, and otherwise none
+#   rules        page makes a short lab, marked by its first page alone. A lab that has one shows the setting below.
+#                false gives a task all its points if its essential checks pass, and otherwise none
 #   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]
 #   maxIfNotPassed    the most that a score without a pass counts as. By default, one point below the pass mark
