@@ -2088,12 +2088,12 @@ page:
           same member.
         - Keep a map from each member to the number of sends. Put 0 when you store a claim, and fill each Ping with the
           lowest counts.
-    refutation.each-ping-carries-news:
+    refutation.a-ping-to-a-suspect-carries-news-too:
       says: Each Ping carries queued claims
       hints:
-        - Does this Ping carry the queue?
-        - A Ping that you relay and a Ping to a suspect carry it too.
-        - Build all Pings in one method, which fills them from the queue.
+        - The only other member is a suspect. Do your Pings to it carry the queue?
+        - A claim that a Ping must carry does not take the place of the queued ones.
+        - Put the urgent claims first, and fill the rest of the Ping from the queue.
     refutation.a-new-member-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -2275,7 +2275,7 @@ page:
         - Choose the claims of all messages in one method. List the urgent ones first, then the queue, and cut the list
           at the limit.
     fanout_limit.a-refutation-has-priority:
-      says: Only a Sync carries more than maxPiggyback claims. In an answer, your refutation goes first
+      says: Only a Sync carries more than maxPiggyback claims. In an answer, your refutation has priority
       hints:
         - The Ack has room for one claim. Which one does your class choose?
         - "Two claims are urgent here: your refutation, and your suspicion of the sender."

@@ -1,5 +1,6 @@
 package gossipkit.tests.swim.page;
 
+import gossipkit.tests.Needs;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -10,38 +11,34 @@ import java.util.SplittableRandom;
  * stand in pairs whose halves would hide each other's bugs.
  */
 enum Circumstance {
-    /** In each message, other claims stand before the property's. */
-    CLAIMS_BEFORE(1),
-    /** In each message, other claims stand after the property's. */
-    CLAIMS_AFTER(1),
+    CLAIMS_BEFORE(1, "other claims before those that matter"),
+    CLAIMS_AFTER(1, "other claims after those that matter"),
 
-    /** Between the steps, a member joins and leaves again. */
-    VISITOR(1),
-    /** Between the steps, a member is suspected and dies. */
-    SUSPECT(1),
+    VISITOR(1, "a member that joins and leaves meanwhile"),
+    SUSPECT(1, "another member that is suspected and dies meanwhile"),
 
-    /** Between the steps, claims arrive that node1 has already, or that lose. */
-    OLD_NEWS(1),
-    /** Each message arrives twice. */
-    DUPLICATES(1),
+    OLD_NEWS(1, "claims that node1 knows already, or that lose"),
+    DUPLICATES(1, "messages that arrive twice"),
 
-    /** A Ping of node1 waits for its Ack when the first message arrives. */
-    OPEN_PROBE(3),
-    /** The ticks go on while the property waits. */
-    TICKS(3),
+    OPEN_PROBE(3, "an earlier Ping of a tick"),
+    TICKS(3, "ticks during a wait"),
 
-    /** Between the steps, node1 is asked to relay a Ping to the member that it has pinged last. */
-    RELAY(3),
-    /** Between the steps, the member that node1 has pinged last sends it a Ping with the same seq. */
-    PING(3),
+    RELAY(3, "a PingReq that comes meanwhile"),
+    PING(3, "a Ping that comes meanwhile"),
 
-    /** The names of the other members hold the separators that people put into timer names. */
-    NAMES(1);
+    NAMES(1, "names with separators such as - and :");
 
     private final int firstTask;
+    private final String words;
 
-    Circumstance(int firstTask) {
+    Circumstance(int firstTask, String words) {
         this.firstTask = firstTask;
+        this.words = words;
+    }
+
+    /** What a report says of a failure that needs it. */
+    Needs asNote() {
+        return new Needs(words);
     }
 
     /** Deals those that need no later task into two sets, and parts each pair. */

@@ -50,7 +50,7 @@ final class Company {
         return EXTRAS.stream().anyMatch(extra -> extra.id().equals(member));
     }
 
-    /** The messages between two steps. */
+    /** The messages between two steps. A Ping or PingReq has the seq and the target of the last probe, if any. */
     List<Delivery> interlude(Optional<Pinged> lastProbe) {
         List<GossipMessage> news = new ArrayList<>();
         if (scene.has(VISITOR)) {
@@ -68,9 +68,8 @@ final class Company {
         if (scene.has(PING)) {
             all.add(new Delivery(probe.target(), probe.target().ping(probe.seq())));
         }
-        if (scene.has(RELAY) && scene.member.belief(scene.node3).isPresent()) {
-            Peer requester = scene.otherThan(probe.target());
-            all.add(new Delivery(requester, requester.pingReq(probe.seq(), probe.target())));
+        if (scene.has(RELAY)) {
+            all.add(new Delivery(GUEST, GUEST.pingReq(probe.seq(), probe.target(), GUEST.left(incarnation++))));
         }
         return all;
     }

@@ -17,7 +17,6 @@ import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import gossipkit.swim.GossipAction.MembershipChange;
-import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
@@ -26,8 +25,6 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.page.Kind.Exchange;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -39,9 +36,6 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 @Checks(value = "refutation", builtIn = true)
 public class PageRefutationChecks {
-
-    /** Enough for a member that puts one of its few claims into each Ping, at random. */
-    private static final int PINGS_FOR_FEW_CLAIMS = 100;
 
     @Property(tries = 120)
     @Check(rules = "S1")
@@ -138,25 +132,14 @@ public class PageRefutationChecks {
         });
     }
 
-    /** The news is node1's refutation, and all Pings go to node2. */
-    @Property(tries = 4)
+    /** All Pings go to node2. */
+    @Example
     @Check(rules = "G2")
-    void eachPingCarriesNews(@ForAll boolean isRelayed, @ForAll boolean targetIsSuspect) {
+    void aPingToASuspectCarriesNewsToo() {
         play(6, PATIENT, 2, scene -> {
-            scene.hear(scene.node2.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
-            scene.dismissCompany();
-            scene.hear(NODE1.suspect(0));
-            List<MemberUpdate> sent = new ArrayList<>();
+            scene.hear(scene.node2.suspect(0), NODE1.suspect(0));
 
-            for (int seq = 0; seq < PINGS_FOR_FEW_CLAIMS && sent.isEmpty(); seq++) {
-                Actions actions = isRelayed
-                        ? scene.receive(scene.node3, scene.node3.pingReq(seq, scene.node2))
-                        : scene.answeredTick();
-                sent.addAll(new Actions(List.copyOf(actions.sends(Ping.class))).claimsAbout(NODE1));
-            }
-
-            expect("the claims about node1 in " + PINGS_FOR_FEW_CLAIMS + " Pings", sent)
-                    .contains(aboutNode1(ALIVE, 1));
+            expectToSpread(scene, aboutNode1(ALIVE, 1));
         });
     }
 

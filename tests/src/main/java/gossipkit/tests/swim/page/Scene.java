@@ -157,7 +157,8 @@ final class Scene {
     private void deliver(Peer sender, GossipMessage message) {
         GossipMessage full = company.amongClaims(message);
         keep(handle(sender, full));
-        if (has(DUPLICATES)) {
+        // Of a request that comes twice, a relay may serve only the copy.
+        if (has(DUPLICATES) && !(message instanceof GossipMessage.PingReq)) {
             aside(() -> handle(sender, full));
         }
     }

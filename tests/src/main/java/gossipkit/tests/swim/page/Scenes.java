@@ -15,13 +15,20 @@ final class Scenes {
 
     /** node1 begins among so many ALIVE members, itself included. */
     static void play(int task, GossipConfig config, int members, Consumer<Scene> property) {
-        Consumer<Set<Circumstance>> run = company -> property.accept(new Scene(task, config, members, company));
+        Consumer<Set<Circumstance>> run = company -> {
+            try {
+                property.accept(new Scene(task, config, members, company));
+            } catch (AssertionError | ProtocolCrash failure) {
+                company.forEach(circumstance -> failure.addSuppressed(circumstance.asNote()));
+                throw failure;
+            }
+        };
         run.accept(Set.of());
         for (Set<Circumstance> company : Circumstance.deal(task, Subject.seedFor("company"))) {
             try {
                 run.accept(company);
             } catch (AssertionError | ProtocolCrash failure) {
-                // The report shows the last run.
+                // The report shows the last run, which fails again unless the class is not deterministic.
                 run.accept(shrunk(company, run));
                 throw failure;
             }

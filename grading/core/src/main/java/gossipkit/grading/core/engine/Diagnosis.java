@@ -14,6 +14,7 @@ import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.GuaranteeBroken;
+import gossipkit.tests.Needs;
 import gossipkit.tests.RuleAssertionError;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
@@ -86,9 +87,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     /** As {@link #of(Throwable)}, but a failed assertion blames its own rule, or else the check's only one. */
     static Diagnosis of(Throwable thrown, CheckInfo check) {
-        return thrown instanceof RuleAssertionError named
+        Diagnosis found = thrown instanceof RuleAssertionError named
                 ? ofAssertion(named.getCause(), check, Optional.of(named.clause()))
                 : ofAssertion(thrown, check, check.assertedClause());
+        return new Diagnosis(found.outcome(), found.failure().needing(Needs.of(thrown)), found.kind(), found.fault());
     }
 
     private static Diagnosis ofAssertion(Throwable thrown, CheckInfo check, Optional<String> blamed) {
