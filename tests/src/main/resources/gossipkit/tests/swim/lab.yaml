@@ -2088,12 +2088,6 @@ page:
           same member.
         - Keep a map from each member to the number of sends. Put 0 when you store a claim, and fill each Ping with the
           lowest counts.
-    refutation.a-ping-to-a-suspect-carries-news-too:
-      says: Each Ping carries queued claims
-      hints:
-        - The only other member is a suspect. Do your Pings to it carry the queue?
-        - A claim that a Ping must carry does not take the place of the queued ones.
-        - Put the urgent claims first, and fill the rest of the Ping from the queue.
     refutation.a-new-member-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims

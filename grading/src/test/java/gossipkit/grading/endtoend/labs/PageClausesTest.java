@@ -46,47 +46,108 @@ class PageClausesTest {
     /** What the page says, the task that loses points first, and the edit of a correct class. */
     static Stream<Arguments> brokenClauses() {
         return Stream.of(
-                bug("active, in a tick", 2, "candidates = activeOthers();", "candidates = activeOthers()" + ONLY_ALIVE + ";"),
-                bug("an active target", 3, "if (target == null) {\n            return;\n        }\n        long seq",
+                bug(
+                        "active, in a tick",
+                        2,
+                        "candidates = activeOthers();",
+                        "candidates = activeOthers()" + ONLY_ALIVE + ";"),
+                bug(
+                        "an active target",
+                        3,
+                        "if (target == null) {\n            return;\n        }\n        long seq",
                         "if (target == null || !isAlive(target)) { return; } long seq"),
                 bug("its Ack", 3, " && relay.target().equals(ack.from())", ""),
-                bug("unless its claim has changed", 4, "escalate(target, MemberState.SUSPECT, actions);",
+                bug(
+                        "unless its claim has changed",
+                        4,
+                        "escalate(target, MemberState.SUSPECT, actions);",
                         "find(target.id()).ifPresent(now -> escalate(now.toUpdate(), MemberState.SUSPECT, actions));"),
-                bug("random relays", 5, "pickAddresses(candidates, config.indirectProbes())",
+                bug(
+                        "random relays",
+                        5,
+                        "pickAddresses(candidates, config.indirectProbes())",
                         "candidates.stream().limit(config.indirectProbes()).map(Member::address).toList()"),
-                bug("ALIVE others", 5, "isAlive(member) && !member.id().equals(target.id())", "!member.id().equals(target.id())"),
-                bug("if there is none", 5, "for (Address relay :",
+                bug(
+                        "ALIVE others",
+                        5,
+                        "isAlive(member) && !member.id().equals(target.id())",
+                        "!member.id().equals(target.id())"),
+                bug(
+                        "if there is none",
+                        5,
+                        "for (Address relay :",
                         "if (candidates.size() == 1 && view.size() > 4) { endProbe(seq, actions); } for (Address relay :"),
                 bug("unless it is below yours", 6, " || claim.incarnation() < self().incarnation()", ""),
                 bug("your own too", 6, "news.put(id, 0);", "if (!id.equals(selfId)) { news.put(id, 0); }"),
-                bug("unless it has refuted", 7, TO_DEATH,
+                bug(
+                        "unless it has refuted",
+                        7,
+                        TO_DEATH,
                         "later -> find(claim.id()).ifPresent(now -> escalate(now.toUpdate(), MemberState.DEAD, later))"),
-                bug("suspicions that you only hear of", 7, "if (claim.state() == MemberState.SUSPECT) {",
+                bug(
+                        "suspicions that you only hear of",
+                        7,
+                        "if (claim.state() == MemberState.SUSPECT) {",
                         "if (claim.state() == MemberState.SUSPECT && claim.id().equals(lastProbed)) {"),
                 bug("relayed ones too", 7, "urgent.addAll(accusationOf(relay.requester()));", ""),
-                bug("active others", 8, "pickAddresses(activeOthers(), ", "pickAddresses(activeOthers()" + ONLY_ALIVE + ", "),
-                bug("random others", 8, "pickAddresses(activeOthers(), config.fanout())",
+                bug(
+                        "active others",
+                        8,
+                        "pickAddresses(activeOthers(), ",
+                        "pickAddresses(activeOthers()" + ONLY_ALIVE + ", "),
+                bug(
+                        "random others",
+                        8,
+                        "pickAddresses(activeOthers(), config.fanout())",
                         "activeOthers().stream().limit(config.fanout()).map(Member::address).toList()"),
-                bug("only a Sync", 10, "limit(config.maxPiggyback())", "limit(Math.max(urgent.size(), config.maxPiggyback()))"));
+                bug(
+                        "only a Sync",
+                        10,
+                        "limit(config.maxPiggyback())",
+                        "limit(Math.max(urgent.size(), config.maxPiggyback()))"));
     }
 
     static Stream<Arguments> bugsThatNeedCompany() {
         return Stream.of(
-                bug("a member that has left ends the merge", 1, "merge(claim, actions);\n            }",
+                bug(
+                        "a member that has left ends the merge",
+                        1,
+                        "merge(claim, actions);\n            }",
                         "merge(claim, actions); if (claim.state() == MemberState.LEFT) { break; } }"),
-                bug("a newcomer restarts the round", 2, STORE, STORE + " if (old == null || !isActive(old)) { lastProbed = selfId; }"),
+                bug(
+                        "a newcomer restarts the round",
+                        2,
+                        STORE,
+                        STORE + " if (old == null || !isActive(old)) { lastProbed = selfId; }"),
                 bug("a tick drops the relays", 3, TICK, TICK + " relays.clear();"),
-                bug("news ends the probes", 4, STORE, STORE + " if (claim.state() == MemberState.LEFT) { probes.clear(); }"),
-                bug("a Ping counts as an Ack", 4, "answerPing(from, ping, actions);",
+                bug(
+                        "news ends the probes",
+                        4,
+                        STORE,
+                        STORE + " if (claim.state() == MemberState.LEFT) { probes.clear(); }"),
+                bug(
+                        "a Ping counts as an Ack",
+                        4,
+                        "answerPing(from, ping, actions);",
                         "answerPing(from, ping, actions); probes.values().removeIf(one -> one.id().equals(ping.from()));"),
                 bug("a refutation ends the merge", 6, REFUTE, REFUTE + " if (refuted) { break; }"),
-                bug("a later claim hides the refutation", 6, "merge(claim, actions);\n            }", "merge(claim, actions); refuted = false; }"),
+                bug(
+                        "a later claim hides the refutation",
+                        6,
+                        "merge(claim, actions);\n            }",
+                        "merge(claim, actions); refuted = false; }"),
                 bug("a refutation drops the probes", 6, REFUTE, REFUTE + " if (refuted) { probes.clear(); }"),
-                bug("suspicions share a timer", 7, "actions.add(schedule(timeout, " + TO_DEATH + "));",
+                bug(
+                        "suspicions share a timer",
+                        7,
+                        "actions.add(schedule(timeout, " + TO_DEATH + "));",
                         "timers.put(\"end\", " + TO_DEATH + "); actions.add(new ScheduleTimer(\"end\", timeout));"),
-                bug("a timer's name is split at a dash", 7, TO_DEATH,
+                bug(
+                        "a timer's name is split at a dash",
+                        7,
+                        TO_DEATH,
                         "later -> find(new MemberId(claim.id().value().split(\"-\")[0]))"
-                        + ".ifPresent(found -> escalate(claim, MemberState.DEAD, later))"));
+                                + ".ifPresent(found -> escalate(claim, MemberState.DEAD, later))"));
     }
 
     private static Arguments bug(String name, int task, String correct, String wrong) {

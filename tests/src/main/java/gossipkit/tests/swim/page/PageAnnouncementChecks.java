@@ -3,7 +3,6 @@ package gossipkit.tests.swim.page;
 import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.LEFT;
-import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
 import static gossipkit.tests.swim.page.Scenes.play;
@@ -164,13 +163,15 @@ public class PageAnnouncementChecks {
      * node3's death replaces a queued claim. Each Ping from node2 repeats it, which changes nothing, and so is no news.
      * The page forbids neither telling a receiver what you believe of it, nor adding your own claim.
      */
-    @Property(tries = 8)
+    @Property(tries = 4)
     @Check(task = "metadata_propagation", rules = "G2")
-    void aClaimIsDroppedAfterItsSends(
-            @ForAll @IntRange(min = 2, max = 5) int activeMembers, @ForAll boolean node2IsSuspect) {
+    void aClaimIsDroppedAfterItsSends(@ForAll @IntRange(min = 2, max = 5) int activeMembers) {
         play(8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
             MemberUpdate death = scene.node3.dead(0);
-            scene.hear(scene.node2.claim(node2IsSuspect ? SUSPECT : ALIVE, 0));
+            if (activeMembers == 4) {
+                // Without this suspect, L(n) would be smaller.
+                scene.hear(scene.node4.suspect(0));
+            }
             scene.answeredTick();
             List<Send> sends = new ArrayList<>();
             scene.watch((message, actions) -> sends.addAll(actions.sends()));

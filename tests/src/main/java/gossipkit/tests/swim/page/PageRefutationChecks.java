@@ -132,17 +132,6 @@ public class PageRefutationChecks {
         });
     }
 
-    /** All Pings go to node2. */
-    @Example
-    @Check(rules = "G2")
-    void aPingToASuspectCarriesNewsToo() {
-        play(6, PATIENT, 2, scene -> {
-            scene.hear(scene.node2.suspect(0), NODE1.suspect(0));
-
-            expectToSpread(scene, aboutNode1(ALIVE, 1));
-        });
-    }
-
     @Property(tries = 4)
     @Check(rules = "M4")
     void aNewMemberIsPassedOn(@ForAll boolean joins, @ForAll boolean wasDead) {

@@ -68,6 +68,10 @@ final class Scene {
         return circumstances.contains(circumstance);
     }
 
+    boolean isQuiet() {
+        return circumstances.isEmpty();
+    }
+
     /** The company falls silent, because endless news may keep a claim waiting in a correct queue. */
     void dismissCompany() {
         circumstances = Set.of();

@@ -5,7 +5,6 @@ import static gossipkit.tests.swim.page.Expectations.expect;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ack;
-import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The settings and steps that the properties of the first page share. */
 final class Steps {
@@ -98,12 +98,19 @@ final class Steps {
         expect("the state of " + peer + " " + when, scene.member.state(peer)).isEqualTo(state);
     }
 
-    /** Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is not enough. */
+    /**
+     * Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is enough only in
+     * company, whose messages to the suspect may use up all sends.
+     */
     static void expectToSpread(Scene scene, MemberUpdate... claims) {
         List<MemberUpdate> unsent = new ArrayList<>(List.of(claims));
+        boolean isQuiet = scene.isQuiet();
+        Predicate<MemberUpdate> needsOthers = claim -> isQuiet && claim.state() == MemberState.SUSPECT;
         scene.watch((message, actions) -> {
-            List<Send> sends = message.isPresent() ? actions.sends(Ping.class) : actions.sends();
-            sends.forEach(send -> unsent.removeIf(claim -> spreads(send, claim)));
+            for (Send send : actions.sends()) {
+                unsent.removeIf(claim -> send.message().updates().contains(claim)
+                        && !(needsOthers.test(claim) && send.to().equals(claim.address())));
+            }
         });
         scene.answeredTick();
         scene.dismissCompany();
@@ -113,7 +120,7 @@ final class Steps {
         }
         if (!unsent.isEmpty()) {
             MemberUpdate claim = unsent.get(0);
-            String receiver = claim.state() == MemberState.SUSPECT ? " to another member than the suspect" : "";
+            String receiver = needsOthers.test(claim) ? " to another member than the suspect" : "";
             throw new RuleBroken(
                     "M4.winner-is-queued",
                     "a tick that sends " + Wording.of(claim) + receiver,
@@ -132,10 +139,5 @@ final class Steps {
         expectAck(scene.receive(target, relayed.ack()), scene.node4, target.ack(7));
         scene.answeredTick();
         expectState(scene, silent, MemberState.SUSPECT, "at probeInterval");
-    }
-
-    private static boolean spreads(Send send, MemberUpdate claim) {
-        return send.message().updates().contains(claim)
-                && !(claim.state() == MemberState.SUSPECT && send.to().equals(claim.address()));
     }
 }
