@@ -13,9 +13,15 @@
 <main class="film" data-opens-at-end="${page.hasFailed()}">
 @template.simulate.stage()
 @template.simulate.axis(informed = page.animation().picture().informed())
+@if(!page.crashes().isEmpty())
+@template.simulate.crashes(crashes = page.crashes())
+@endif
 @template.simulate.side()
 @if(page.replay().isPresent())
 @template.piece.log(replay = page.replay().get())
+@endif
+@if(!page.figures().isEmpty())
+@template.simulate.figures(groups = page.figures())
 @endif
 @template.simulate.about(notes = page.notes(), about = page.animation().picture().about())
 </main>

@@ -7,8 +7,7 @@ import java.util.List;
  *
  * @param members what a member can be; at the start, it is the first of these
  * @param links how a member can stand to another one; at the start, it is the first of these, which is not shown
- * @param right for each of {@code members}, whether each of {@code links} is the right way to stand to such a member;
- *     empty if no way is wrong
+ * @param judgements for each of {@code members}, how each of {@code links} to such a member is judged; empty if none is
  * @param informed what those are called that know what they should: {@code members that know}
  * @param curves what the last chart shows; none if there is no such chart
  * @param messages which kinds of messages are drawn alike, at most four times
@@ -17,7 +16,7 @@ import java.util.List;
 public record Picture(
         List<MemberLook> members,
         List<LinkLook> links,
-        List<List<Boolean>> right,
+        List<List<Judgement>> judgements,
         String informed,
         List<Curve> curves,
         List<MessageLook> messages,
@@ -75,6 +74,15 @@ public record Picture(
      */
     public record LinkLook(String word, String verb, Sign sign, Colour colour, Drawn drawn) {}
 
+    /** How a link, such as a belief, compares with what is true of the member. */
+    public enum Judgement {
+        RIGHT,
+        /** The news has not arrived yet. */
+        OUT_OF_DATE,
+        /** A false alarm. A link that was not wrong when it was made is only out of date. */
+        WRONG
+    }
+
     /** What a curve counts. */
     public enum Counted {
         MEMBERS,
@@ -96,9 +104,14 @@ public record Picture(
     public Picture {
         members = List.copyOf(members);
         links = List.copyOf(links);
-        right = List.copyOf(right);
+        judgements = List.copyOf(judgements);
         curves = List.copyOf(curves);
         messages = List.copyOf(messages);
+    }
+
+    /** Whether it is wrong to make that link to a member that has that look. */
+    public boolean isWrong(int link, int look) {
+        return !judgements.isEmpty() && judgements.get(look).get(link) == Judgement.WRONG;
     }
 
     /** The same for a run of which only the trace is left: other looks of members, and no links or curves. */
@@ -108,6 +121,6 @@ public record Picture(
 
     /** This picture with other messages, and with an introduction before its description. */
     public Picture withMessages(List<MessageLook> looks, String introduction) {
-        return new Picture(members, links, right, informed, curves, looks, introduction + about);
+        return new Picture(members, links, judgements, informed, curves, looks, introduction + about);
     }
 }

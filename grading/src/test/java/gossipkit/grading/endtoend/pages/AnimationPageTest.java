@@ -153,7 +153,7 @@ class AnimationPageTest {
         assertThat(text("#right-now")).isEqualTo("100.0 %");
 
         go("location.hash += '&member=node5'");
-        assertThat(text("#view")).contains("nothing heard", "node6", "wrong 0");
+        assertThat(text("#view")).contains("nothing heard", "node6", "wrong 0", "out of date 0");
     }
 
     /** One member hears of another, suspects it, and believes it dead; then that one crashes. */
@@ -178,7 +178,8 @@ class AnimationPageTest {
                 + " return [informed.map(({ whole }) => whole), informed.map(({ good }) => good), ...curves].map(at)"
                 + ".concat(sent.join(), lost.join()).join('; ')";
         assertThat(browser.run(figures))
-                .isEqualTo("0,2,2,2,1,1; 0,1,0,0,1,1; 0,0,1,0,0,0; 0,0,0,1,0,0; 2,0,0,0,0,0,0; 1,0,0,0,0,0,0");
+                .isEqualTo(
+                        "0,2,2,2,1,1; 0,1,0,0,1,1; 0,0,1,0,0,0; 0,0,1,0,0,0; 0,0,0,1,0,0; 2,0,0,0,0,0,0; 1,0,0,0,0,0,0");
 
         // Between two samples, the figure beside a curve is still that of the moment.
         go("film.seek(1004)");

@@ -108,6 +108,11 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
         return believers[belief.ordinal()][about];
     }
 
+    /** What a member believes of another. */
+    public Belief belief(int who, int about) {
+        return Belief.at(beliefs[who][about]);
+    }
+
     /** How many that take part are wrong about somebody. */
     public int wrongAbout(int about) {
         return wrongAbout[about];

@@ -36,8 +36,12 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
 
     private static final String ABOUT = "The colour of a member shows whether it is really running. The arc around it"
             + " shows how many members suspect it or believe it dead. Point at a member to see what it believes about"
-            + " the others; click to keep it selected. The page knows only the changes that members report. They do not"
-            + " report when they forget a dead member.";
+            + " the others; click to keep it selected. It is right to suspect a member that has crashed or left, or to"
+            + " believe it dead. It is wrong to begin that while the member runs, even if it is paused or cut off: the"
+            + " curves count such beliefs while they last, and the figures count how often they began. A belief that"
+            + " lags behind a join, crash, leave or restart is out of date. All agree when each running member is ALIVE"
+            + " to all, and no other is ALIVE or SUSPECT. In a message, ALIVE@0 means ALIVE with incarnation 0. The"
+            + " page knows only the changes that members report. They do not report when they forget a dead member.";
 
     @Override
     public Record settings() {
@@ -156,13 +160,13 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
                         new LinkLook("DEAD", "now believes DEAD:", Sign.CROSS, Colour.DEAD, Drawn.ARC),
                         new LinkLook("LEFT", "now believes LEFT:", Sign.BAR, Colour.LEFT, Drawn.SIGN)),
                 Stream.of(ProcessState.values())
-                        .map(process -> Stream.of(Belief.values())
-                                .map(process::agreesWith)
-                                .toList())
+                        .map(process ->
+                                Stream.of(Belief.values()).map(process::judge).toList())
                         .toList(),
                 "right beliefs",
                 List.of(
-                        new Curve("suspicions", Colour.SUSPECT, Counted.WRONG_LINKS, Belief.SUSPECT.ordinal()),
+                        new Curve("all suspicions", Colour.SUSPECT, Counted.LINKS, Belief.SUSPECT.ordinal()),
+                        new Curve("false suspicions", Colour.SYNC, Counted.WRONG_LINKS, Belief.SUSPECT.ordinal()),
                         new Curve("false deaths", Colour.DEAD, Counted.WRONG_LINKS, Belief.DEAD.ordinal())),
                 List.of(
                         new MessageLook(List.of("Ping", "Ack"), Colour.PROBE),

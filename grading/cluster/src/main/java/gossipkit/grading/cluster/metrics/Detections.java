@@ -35,6 +35,7 @@ final class Detections implements ClusterState.Follower {
         }
     }
 
+    private final ClusterState state;
     private final BiPredicate<Integer, Integer> observes;
     private final IntPredicate allAreRight;
     private final List<Crash> all = new ArrayList<>();
@@ -45,7 +46,8 @@ final class Detections implements ClusterState.Follower {
      * @param observes whether the belief of the first member about the second counts
      * @param allAreRight whether all beliefs that count about a member are true
      */
-    Detections(BiPredicate<Integer, Integer> observes, IntPredicate allAreRight) {
+    Detections(ClusterState state, BiPredicate<Integer, Integer> observes, IntPredicate allAreRight) {
+        this.state = state;
         this.observes = observes;
         this.allAreRight = allAreRight;
     }
@@ -55,6 +57,10 @@ final class Detections implements ClusterState.Follower {
         if (now == ProcessState.CRASHED) {
             open.put(member, new Crash(Nodes.name(member + 1), atMillis, new EnumMap<>(Stage.class)));
             all.add(open.get(member));
+            // What was a false alarm until now is right from the crash on.
+            state.members()
+                    .filter(who -> state.process(who).takesPart() && observes.test(who, member))
+                    .forEach(who -> notice(member, state.belief(who, member), atMillis));
         } else if (now == ProcessState.RUNNING) {
             reach(member, Stage.RESTARTED, atMillis);
             open.remove(member);
@@ -65,15 +71,18 @@ final class Detections implements ClusterState.Follower {
 
     @Override
     public void belief(long atMillis, int who, int about, Belief now) {
-        if (!observes.test(who, about)) {
-            return;
+        if (observes.test(who, about)) {
+            notice(about, now, atMillis);
+            look(about, atMillis);
         }
-        if (now == Belief.SUSPECT) {
-            reach(about, Stage.SUSPECTED, atMillis);
-        } else if (now == Belief.DEAD) {
-            reach(about, Stage.DECLARED, atMillis);
+    }
+
+    private void notice(int member, Belief belief, long atMillis) {
+        if (belief == Belief.SUSPECT) {
+            reach(member, Stage.SUSPECTED, atMillis);
+        } else if (belief == Belief.DEAD) {
+            reach(member, Stage.DECLARED, atMillis);
         }
-        look(about, atMillis);
     }
 
     private void look(int member, long nowMillis) {

@@ -2,7 +2,9 @@ package gossipkit.grading.cluster.metrics;
 
 import gossipkit.sim.TraceEvent;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.simulation.Picture.Judgement;
 import gossipkit.tests.swim.harness.Change;
+import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.PoolChange;
 import java.util.Optional;
@@ -27,8 +29,8 @@ record FailureAlarm(int who, int about, MemberState state, boolean adopted, bool
             boolean adopted = beliefs.hops().teller() != ClusterState.NOBODY
                     || PoolChange.of(event).filter(PoolChange::fromSummary).isPresent();
             int who = beliefs.numberOf(change.member().value());
-            return Optional.of(new FailureAlarm(
-                    who, about, after, adopted, beliefs.process(about).takesPart()));
+            boolean isFalse = beliefs.process(about).judge(Belief.of(after)) == Judgement.WRONG;
+            return Optional.of(new FailureAlarm(who, about, after, adopted, isFalse));
         });
     }
 }

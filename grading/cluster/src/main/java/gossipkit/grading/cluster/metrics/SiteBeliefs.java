@@ -21,7 +21,7 @@ final class SiteBeliefs implements ClusterState.Follower {
 
     private final Sites sites;
     private final ClusterState state;
-    private final Detections detections = new Detections(this::areApart, this::allOtherSitesAgreeOn);
+    private final Detections detections;
     private final Map<String, Long> millisWithoutBridge = new LinkedHashMap<>();
     private final Map<Site, Long> withoutBridgeSince = new HashMap<>();
     private long falseSuspicions;
@@ -29,6 +29,7 @@ final class SiteBeliefs implements ClusterState.Follower {
     SiteBeliefs(Sites sites, ClusterState state) {
         this.sites = sites;
         this.state = state;
+        detections = new Detections(state, this::areApart, this::allOtherSitesAgreeOn);
         sites.all().forEach(site -> millisWithoutBridge.put(site.name(), 0L));
         state.follow(detections);
         state.follow(this);

@@ -18,7 +18,7 @@ final class SwimCount {
 
     SwimCount(ClusterState state) {
         this.state = state;
-        detections = new Detections((who, about) -> true, member -> state.wrongAbout(member) == 0);
+        detections = new Detections(state, (who, about) -> true, member -> state.wrongAbout(member) == 0);
         state.follow(detections);
     }
 

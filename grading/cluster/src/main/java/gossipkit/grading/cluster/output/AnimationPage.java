@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.output;
 
+import gossipkit.grading.cluster.metrics.Detection;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
@@ -18,9 +19,16 @@ import java.util.stream.Stream;
  * @param title what it is a run of
  * @param notes what else there is to know of it, a line each
  * @param animation what the scripts play
+ * @param crashes how each crash was noticed; only a run of {@code simulate} has these, and figures
  * @param replay the check whose run it is, if it is a check's
  */
-public record AnimationPage(String title, List<String> notes, Animation animation, Optional<ReplayPage> replay) {
+public record AnimationPage(
+        String title,
+        List<String> notes,
+        Animation animation,
+        List<Detection> crashes,
+        List<StatisticGroup> figures,
+        Optional<ReplayPage> replay) {
 
     private static final List<String> SCRIPTS = List.of(
             "data",
@@ -42,6 +50,15 @@ public record AnimationPage(String title, List<String> notes, Animation animatio
 
     private static final String WITHOUT_CONTENTS = "What the messages carried is too much for a page, and left out.";
 
+    /** Makes the texts safe to print, and notes what the page leaves out. */
+    public AnimationPage {
+        title = Harmless.line(title, Harmless.CHARS_MAX);
+        Stream<String> left = animation.messages().withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
+        notes = Stream.concat(notes.stream(), left)
+                .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
+                .toList();
+    }
+
     /**
      * The page of a run of {@code simulate}, with its settings and figures.
      *
@@ -50,17 +67,22 @@ public record AnimationPage(String title, List<String> notes, Animation animatio
     public static String of(ClusterRun run, Recording<?> recording) {
         Animation animation = Animation.of(
                 recording, run.scenario().round().toMillis(), run.endMillis(), SiteLayout.of(run.scenario()));
-        return html(SimulationText.title(run), animation, SimulationText.notes(run), Optional.empty());
+        return new AnimationPage(
+                        SimulationText.title(run),
+                        SimulationText.notes(run),
+                        animation,
+                        run.counts().detections(),
+                        Statistics.groups(run),
+                        Optional.empty())
+                .html();
     }
 
     static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
-        Stream<String> left = animation.messages().withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
-        List<String> shown = Stream.concat(notes.stream(), left)
-                .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
-                .toList();
-        return Templates.fill(
-                "simulate/animation.jte",
-                new AnimationPage(Harmless.line(title, Harmless.CHARS_MAX), shown, animation, replay));
+        return new AnimationPage(title, notes, animation, List.of(), List.of(), replay).html();
+    }
+
+    private String html() {
+        return Templates.fill("simulate/animation.jte", this);
     }
 
     /** The page of what a trace still knows. */

@@ -57,18 +57,12 @@ public final class SimulationText {
                 settings.seed());
     }
 
-    /** What else rules the run, and each figure: a line each, as a page shows them beside the run. */
+    /** The settings and the outcome of the run, a line each, as a page shows them. */
     public static List<String> notes(ClusterRun run) {
         List<String> notes = new ArrayList<>(List.of(settings(run)));
         notes.addAll(SiteText.lines(run.scenario()));
         notes.addAll(run.counts().outcome());
-        Statistics.of(run).forEach(statistic -> notes.add(note(statistic)));
         return notes;
-    }
-
-    private static String note(Statistic statistic) {
-        String theory = statistic.expected().isPresent() ? " (theory: " + statistic.expectedText() + ")" : "";
-        return statistic.title().strip() + ": " + statistic.measuredText() + theory;
     }
 
     private static String settings(ClusterRun run) {
@@ -137,9 +131,14 @@ public final class SimulationText {
         line("");
     }
 
-    private static String after(Detection crash, OptionalLong when) {
+    /** The time from a crash to a stage of its detection, or why there is none. */
+    public static String after(Detection crash, OptionalLong when) {
         if (when.isPresent()) {
             return "+" + seconds(when.getAsLong() - crash.crashedAt());
+        }
+        if (crash.knownAt().isPresent()) {
+            // For example, all believed it dead before it crashed, so nobody suspected it afterwards.
+            return "skipped";
         }
         return crash.restartedAt().isPresent() ? "restarted" : "not yet";
     }
@@ -166,7 +165,7 @@ public final class SimulationText {
         text.append(line).append('\n');
     }
 
-    static String seconds(long millis) {
+    public static String seconds(long millis) {
         return String.format(Locale.ROOT, "%.1f s", millis / MILLIS_PER_SECOND);
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param measured empty if what it measures had not happened by the end, or before something else did
  * @param expected what theory expects, if it has something to say
  */
-record Statistic(String id, String title, Unit unit, OptionalDouble measured, Optional<Expected> expected) {
+public record Statistic(String id, String title, Unit unit, OptionalDouble measured, Optional<Expected> expected) {
 
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -122,11 +122,16 @@ record Statistic(String id, String title, Unit unit, OptionalDouble measured, Op
         return new Statistic(id, title, unit, measured, Optional.empty());
     }
 
-    String measuredText() {
+    /** Whether it breaks down the figure above it, which its indented title shows. */
+    public boolean isDetail() {
+        return title.startsWith(" ");
+    }
+
+    public String measuredText() {
         return measured.isPresent() ? unit.text(measured.getAsDouble()) : "not yet";
     }
 
-    String expectedText() {
+    public String expectedText() {
         return expected.map(theory -> theory.relation() + " " + unit.text(theory.value()) + ": " + theory.why())
                 .orElse("");
     }

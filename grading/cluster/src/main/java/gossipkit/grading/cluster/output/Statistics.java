@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 /** The figures of a run, with what theory expects beside them. */
 public final class Statistics {
 
+    private static final String SPREAD = "Spread of news";
+    private static final String MESSAGES = "Messages";
+
     private final ClusterRun run;
     private final Counts counts;
     private final SwimCounts swim;
@@ -35,13 +38,21 @@ public final class Statistics {
     }
 
     static List<Statistic> of(ClusterRun run) {
-        List<Statistic> usual =
+        return groups(run).stream()
+                .flatMap(group -> group.statistics().stream())
+                .toList();
+    }
+
+    static List<StatisticGroup> groups(ClusterRun run) {
+        List<StatisticGroup> usual =
                 run.counts().swim().map(swim -> new Statistics(run, swim).all()).orElseGet(() -> ofNews(run));
+        if (run.counts().sites().isEmpty()) {
+            return usual;
+        }
         // The formulas assume one cluster on one network.
-        return run.counts().sites().isEmpty()
-                ? usual
-                : Stream.concat(usual.stream().map(Statistic::withoutTheory), SiteStatistics.of(run).stream())
-                        .toList();
+        StatisticGroup sites = new StatisticGroup("Sites", SiteStatistics.of(run));
+        return Stream.concat(usual.stream().map(StatisticGroup::withoutTheory), Stream.of(sites))
+                .toList();
     }
 
     /** The figures of a run's sites and its false alarms, by their ids. Infinite stands for never. */
@@ -52,14 +63,19 @@ public final class Statistics {
                 .collect(Collectors.toMap(Statistic::id, one -> one.measured().orElse(Double.POSITIVE_INFINITY)));
     }
 
-    private List<Statistic> all() {
-        List<Statistic> all = new ArrayList<>();
-        counts.agreements().forEach(agreement -> all.addAll(agreement(agreement)));
-        all.addAll(hops());
-        all.addAll(detections());
-        all.addAll(falseAlarms());
-        all.addAll(new TrafficStatistics(run, theory).all());
-        return all;
+    private List<StatisticGroup> all() {
+        List<Statistic> spread = new ArrayList<>();
+        counts.agreements().forEach(agreement -> spread.addAll(agreement(agreement)));
+        spread.addAll(hops());
+        TrafficStatistics traffic = new TrafficStatistics(run, theory);
+        return Stream.of(
+                        new StatisticGroup(SPREAD, spread),
+                        new StatisticGroup("Time to notice a crash", detections()),
+                        new StatisticGroup("False alarms", falseAlarms()),
+                        new StatisticGroup(MESSAGES, traffic.messages()),
+                        new StatisticGroup("Bytes", traffic.bytes()))
+                .filter(group -> !group.statistics().isEmpty())
+                .toList();
     }
 
     private List<Statistic> falseAlarms() {
@@ -144,16 +160,18 @@ public final class Statistics {
     }
 
     /** The figures of a run in which news spreads among members that do not watch each other. */
-    private static List<Statistic> ofNews(ClusterRun run) {
+    private static List<StatisticGroup> ofNews(ClusterRun run) {
+        List<Statistic> spread = run.counts().agreements().stream()
+                .map(agreement -> timeUntil("all know", agreement))
+                .toList();
         List<Statistic> all = new ArrayList<>();
-        run.counts().agreements().forEach(agreement -> all.add(timeUntil("all know", agreement)));
         Traffic traffic = run.counts().traffic();
         Traffic.Sum sent = traffic.all();
         all.add(Statistic.of("messages", "messages sent", Unit.MESSAGES, sent.messages()));
         traffic.sent().forEach((kind, sum) -> all.add(Statistic.sent(kind, sum)));
         traffic.lost().forEach((why, lost) -> all.add(Statistic.lost("messages lost: " + why, why, lost, run)));
         all.add(Statistic.of("bytes", "bytes sent", Unit.BYTES, sent.bytes()));
-        return all;
+        return List.of(new StatisticGroup(SPREAD, spread), new StatisticGroup(MESSAGES, all));
     }
 
     private static Statistic timeUntil(String outcome, Agreement agreement) {

@@ -32,7 +32,7 @@ final class TrafficStatistics {
         memberRounds = run.counts().rounds().stream().mapToLong(Round::up).sum();
     }
 
-    List<Statistic> all() {
+    List<Statistic> messages() {
         Traffic.Sum all = traffic.all();
         double each = memberRounds == 0 ? 0 : all.messages() / memberRounds;
         List<Statistic> statistics = new ArrayList<>();
@@ -43,7 +43,13 @@ final class TrafficStatistics {
         traffic.sent().forEach((kind, sum) -> statistics.add(ofKind(kind, sum)));
         statistics.add(Statistic.of("lost", "messages lost", Unit.MESSAGES, traffic.lostInAll()));
         traffic.lost().forEach((why, lost) -> statistics.add(Statistic.lost("  " + why, why, lost, run)));
-        statistics.add(Statistic.of("bytes", "bytes sent", Unit.BYTES, all.bytes()));
+        return statistics;
+    }
+
+    List<Statistic> bytes() {
+        List<Statistic> statistics = new ArrayList<>();
+        statistics.add(
+                Statistic.of("bytes", "bytes sent", Unit.BYTES, traffic.all().bytes()));
         traffic.sent().forEach((kind, sum) -> statistics.add(largest(kind, sum)));
         return statistics;
     }

@@ -4,6 +4,7 @@ import gossipkit.sim.Step;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.simulation.Board;
+import gossipkit.tests.simulation.Picture;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.story.Names;
@@ -25,22 +26,25 @@ public final class Recording<P> implements Consumer<TraceEvent> {
     private final Watcher<P> watcher;
     private final List<TraceEvent> events = new ArrayList<>();
     private final Rows looks = new Rows("at", "member", "look");
-    private final Rows links = new Rows("at", "from", "to", "look");
+    private final Rows links = new Rows("at", "from", "to", "look", "wrong");
     private final Rows counts = new Rows("at", "member", "tally", "count");
 
     /** @param members who takes part, in the order of their numbers */
     public Recording(SimulatedLab<P> lab, List<String> members) {
         this.lab = lab;
         this.members = List.copyOf(members);
+        Picture picture = lab.picture();
+        int[] lookOf = new int[members.size()];
         this.watcher = lab.watcher(members, new Board() {
             @Override
             public void member(long atMillis, int member, int look) {
+                lookOf[member] = look;
                 looks.add(atMillis, member, look);
             }
 
             @Override
             public void link(long atMillis, int from, int to, int look) {
-                links.add(atMillis, from, to, look);
+                links.add(atMillis, from, to, look, picture.isWrong(look, lookOf[to]) ? 1 : 0);
             }
 
             @Override
@@ -99,6 +103,7 @@ public final class Recording<P> implements Consumer<TraceEvent> {
         return looks;
     }
 
+    /** Each change of a link, and whether the link was wrong when it was made. */
     public Rows links() {
         return links;
     }

@@ -121,9 +121,9 @@ class Charts {
     const bar = Math.floor(time / this.barMillis);
     const { good, whole } = cluster.informed();
     const percent = whole ? `${(Math.floor((good / whole) * 1000) / 10).toFixed(1)} %` : "";
-    const { right, curves } = this.run.picture;
+    const { judgements, curves } = this.run.picture;
     return {
-      right: right.length ? percent : good,
+      right: judgements.length ? percent : good,
       sent: this.sent[bar],
       lost: this.lost[bar],
       ...Object.fromEntries(curves.map((curve, i) => [`curve-${i}`, cluster.count(curve)])),

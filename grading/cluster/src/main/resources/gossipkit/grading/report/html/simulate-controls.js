@@ -85,6 +85,13 @@ byId("jumps").append(
   }),
 );
 byId("jumps").closest("section").hidden = film.run.marks.length === 0;
+byId("crashes")?.addEventListener("click", ({ target }) => {
+  if (!target.dataset.at) return;
+  film.pause();
+  film.seek(Number(target.dataset.at));
+  // On a narrow screen the ring is far above.
+  byId("stage").scrollIntoView({ block: "nearest" });
+});
 const tracks = byId("tracks");
 function seekTo(event) {
   const { left, width } = tracks.getBoundingClientRect();

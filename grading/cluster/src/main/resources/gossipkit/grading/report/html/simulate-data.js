@@ -75,12 +75,14 @@ function readRun() {
   const data = JSON.parse(document.getElementById("run").textContent);
   const size = data.names.length;
   const { looks, links, counts, tallies } = data;
+  const linkCells = links.from.map((from, i) => from * size + links.to[i]);
   return {
     ...data,
     size,
     messages: messagesOf(data.messages, data.picture),
     looks: logOf(looks.at, looks.member, looks.look, size),
-    links: logOf(links.at, links.from.map((from, i) => from * size + links.to[i]), links.look, size * size),
+    links: logOf(links.at, linkCells, links.look, size * size),
+    mistakes: logOf(links.at, linkCells, links.look.map((look, i) => (links.wrong[i] ? look : 0)), size * size),
     counts: logOf(counts.at, counts.member.map((member, i) => member * tallies.length + counts.tally[i]), counts.count, size * tallies.length),
     markTimes: Float64Array.from(data.marks, (mark) => mark.at),
   };

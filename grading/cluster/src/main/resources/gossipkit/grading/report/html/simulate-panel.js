@@ -52,12 +52,17 @@ class Panel {
   linkRows(cluster, from) {
     const looks = this.run.picture.links;
     const members = this.groups(looks.length, (member) => (member === from ? -1 : cluster.of(from, member)));
-    const wrong = this.run.names.map((name, i) => i).filter((i) => i !== from && !cluster.isRight(from, i));
     const rows = inOrder(looks)
       .filter((link) => link > 0 || hasViews(this.run.picture))
       .map((link) => this.row(looks[link], members[link], looks[link].sign !== "DISC" || isLine(looks[link])));
-    const judged = this.run.picture.right.length ? [{ sign: ["", "!"], label: "wrong", count: wrong.length, names: namesOf(this.run.names, wrong) }] : [];
-    return [...rows, ...judged];
+    return [...rows, ...(this.run.picture.judgements.length ? this.judgedRows(cluster, from) : [])];
+  }
+
+  judgedRows(cluster, from) {
+    return Object.entries(JUDGEMENT_SIGNS).map(([judgement, { character, word }]) => {
+      const members = [...this.run.names.keys()].filter((member) => member !== from && cluster.judge(from, member) === judgement);
+      return { sign: ["", character], label: word, count: members.length, names: namesOf(this.run.names, members) };
+    });
   }
 
   ownRow(cluster, member) {
@@ -97,7 +102,7 @@ function legend(id, looks) {
 const signOf = (look) => (isLine(look) ? sampleOf(look) : [colourOf(look), characterOf(look)]);
 const signElement = (sign) => (Array.isArray(sign) ? element("b", { className: sign[0], text: sign[1] }) : sign);
 
-function showLegends({ members, links, messages, right }, tallies) {
+function showLegends({ members, links, messages, judgements }, tallies) {
   const entryOf = (look) => ({ sign: signOf(look), text: look.word });
   const arcs = links.filter((look) => look.drawn === "ARC");
   const lines = links.filter((look, link) => link > 0 && isLine(look));
@@ -109,7 +114,7 @@ function showLegends({ members, links, messages, right }, tallies) {
   ]);
   legend("legend-view", [
     ...inOrder(links).map((link) => entryOf(links[link])),
-    ...(right.length ? [{ sign: ["", "!"], text: "wrong" }] : []),
+    ...(judgements.length ? Object.values(JUDGEMENT_SIGNS) : []).map(({ character, word }) => ({ sign: ["", character], text: word })),
   ]);
   legend("legend-messages", [
     ...messages.map((look) => ({ sign: sampleOf(look), text: look.kinds.join(", ") })),

@@ -140,7 +140,7 @@ class Ring {
     // In a crowd, those that are not as usual stand out.
     const usual = look.sign === "DISC" || (!seen && look.up && look.sign === "RING");
     drawSign(this.pen, x, y, usual ? this.dot : Math.max(this.dot, 5), look);
-    if (seen && !cluster.isRight(from, member)) this.drawExclamation(member);
+    if (seen) this.drawJudgement(member, JUDGEMENT_SIGNS[cluster.judge(from, member)]);
     if (from === NOBODY) this.drawArcs(cluster, member);
     if (from === member) this.drawHalo(x, y);
     drawTallies(this, member, cluster.talliesOf(member));
@@ -179,9 +179,10 @@ class Ring {
     pen.stroke();
   }
 
-  drawExclamation(member) {
+  drawJudgement(member, sign) {
+    if (!sign) return;
     const { x, y } = this.placeAt(member, this.radius - this.dot - 9);
-    this.write("!", x, y, `800 ${Math.max(12, Math.min(18, this.dot * 1.4))}px ${colours.font}`, colours.ink);
+    this.write(sign.character, x, y, `800 ${Math.max(12, Math.min(18, this.dot * 1.4))}px ${colours.font}`, colours.ink);
   }
 
   drawLabels(from) {

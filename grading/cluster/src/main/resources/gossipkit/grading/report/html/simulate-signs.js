@@ -84,6 +84,9 @@ const SIGNS = {
   BAR: { character: "⊖", parts: (colour) => [hollow(colour, false), strokes(colour, 0.3, [[-0.5, 0, 0.5, 0]])] },
 };
 
+// For the links that are not right.
+const JUDGEMENT_SIGNS = { WRONG: { character: "!", word: "wrong" }, OUT_OF_DATE: { character: "…", word: "out of date" } };
+
 const colourOf = (look) => look.colour.toLowerCase();
 const isLine = (look) => look.drawn === "LINE" || look.drawn === "FAINT_LINE";
 const isSquare = (look) => look.variant > 0 && !look.drawn;

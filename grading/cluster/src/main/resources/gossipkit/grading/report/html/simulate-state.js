@@ -12,6 +12,10 @@ class Cluster {
     this.link = new Uint8Array(run.size * run.size);
     // For each member and kind of link: how many of those that take part stand to it like that.
     this.held = new Int32Array(run.size * this.kinds);
+    // The same two for the links that were wrong when they were made. All others are 0 here.
+    this.mistake = new Uint8Array(run.size * run.size);
+    this.mistakesHeld = new Int32Array(run.size * this.kinds);
+    this.mistakesDone = 0;
     this.takingPart = 0;
     // Links that are drawn as lines.
     this.lines = new Set();
@@ -28,6 +32,7 @@ class Cluster {
   moveTo(time) {
     this.looksDone = this.walk(this.run.looks, this.looksDone, time, this.setLook);
     this.linksDone = this.walk(this.run.links, this.linksDone, time, this.setLink);
+    this.mistakesDone = this.walk(this.run.mistakes, this.mistakesDone, time, (cell, link) => this.change(this.mistake, this.mistakesHeld, cell, link));
     this.countsDone = this.walk(this.run.counts, this.countsDone, time, (cell, count) => (this.counts[cell] = count));
   }
 
@@ -56,16 +61,23 @@ class Cluster {
     this.look[member] = look;
     this.takingPart += difference;
     if (difference === 0) return;
-    for (let other = 0; other < this.size; other++) this.held[other * this.kinds + this.of(member, other)] += difference;
+    for (let other = 0; other < this.size; other++) {
+      this.held[other * this.kinds + this.of(member, other)] += difference;
+      this.mistakesHeld[other * this.kinds + this.mistake[member * this.size + other]] += difference;
+    }
+  }
+
+  change(links, held, cell, link) {
+    if (this.takesPart(Math.floor(cell / this.size))) {
+      const counts = (cell % this.size) * this.kinds;
+      held[counts + links[cell]]--;
+      held[counts + link]++;
+    }
+    links[cell] = link;
   }
 
   setLink(cell, link) {
-    if (this.takesPart(Math.floor(cell / this.size))) {
-      const counts = (cell % this.size) * this.kinds;
-      this.held[counts + this.link[cell]]--;
-      this.held[counts + link]++;
-    }
-    this.link[cell] = link;
+    this.change(this.link, this.held, cell, link);
     if (link > 0 && isLine(this.picture.links[link])) this.lines.add(cell);
     else this.lines.delete(cell);
   }
@@ -75,14 +87,15 @@ class Cluster {
     return this.link[observer * this.size + other];
   }
 
-  // Whether that is as it should be.
-  isRight(observer, member) {
-    return this.allows(member, this.of(observer, member));
+  // RIGHT, OUT_OF_DATE or WRONG. To believe a crashed member dead does not become a mistake when that one restarts.
+  judge(observer, member) {
+    const judgement = this.judgeLink(member, this.of(observer, member));
+    return judgement === "WRONG" && !this.mistake[observer * this.size + member] ? "OUT_OF_DATE" : judgement;
   }
 
-  allows(member, link) {
-    const { right } = this.picture;
-    return right.length === 0 || right[this.look[member]][link];
+  // How it would be judged to make that link to a member now.
+  judgeLink(member, link) {
+    return this.picture.judgements[this.look[member]]?.[link] ?? "RIGHT";
   }
 
   // How many of those that take part stand like that to a member. To itself, nobody stands in any way.
@@ -96,24 +109,25 @@ class Cluster {
     let sum = 0;
     for (let member = 0; member < this.size; member++) {
       if (counted === "MEMBERS") sum += this.look[member] === look;
-      else if (counted === "LINKS" || !this.allows(member, look)) sum += this.holders(member, look);
+      else if (counted === "LINKS") sum += this.holders(member, look);
+      else if (this.judgeLink(member, look) === "WRONG") sum += this.mistakesHeld[member * this.kinds + look];
     }
     return sum;
   }
 
   // How much is as it should be, and of how much: links where some can be wrong, else members that know.
   informed() {
-    const { right, members, links } = this.picture;
+    const { judgements, links } = this.picture;
     let good = 0;
     let whole = 0;
     for (let member = 0; member < this.size; member++) {
-      if (right.length === 0) {
+      if (judgements.length === 0) {
         good += this.takesPart(member) && this.lookOf(member).informed;
         whole += this.takesPart(member);
-      } else if (right[this.look[member]].includes(false)) {
+      } else if (judgements[this.look[member]].some((judgement) => judgement !== "RIGHT")) {
         const others = this.takingPart - this.takesPart(member);
-        const wrong = links.reduce((sum, unused, link) => sum + (this.allows(member, link) ? 0 : this.holders(member, link)), 0);
-        good += others - wrong;
+        const notRight = links.reduce((sum, unused, link) => sum + (this.judgeLink(member, link) === "RIGHT" ? 0 : this.holders(member, link)), 0);
+        good += others - notRight;
         whole += others;
       }
     }

@@ -80,6 +80,18 @@ class RunCountTest {
     }
 
     @Test
+    void aSuspicionThatIsOlderThanTheCrashCountsFromTheCrashOn() {
+        allKnowAll();
+        called(80, ANN, "tick()");
+        changed(80, ANN, CAT, MemberState.SUSPECT);
+        count.accept(SwimTrace.crashed(100, CAT));
+        changed(400, ANN, CAT, MemberState.DEAD);
+        Detection crash = count.end(1_000).detections().get(0);
+        assertThat(crash.suspectedAt()).hasValue(100);
+        assertThat(crash.declaredAt()).hasValue(400);
+    }
+
+    @Test
     void aMemberThatStartsAgainIsNoLongerMissing() {
         allKnowAll();
         count.accept(SwimTrace.crashed(100, CAT));
