@@ -1,9 +1,11 @@
 @import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.mutation.Survivor
+@import gossipkit.grading.mutation.report.Reruns
 
 @param Survivor survivor
 
 !{var mutation = survivor.mutation();}
+!{var replay = survivor.replay(Reruns.kitInFiles());}
 !{var changed = survivor.changedLine();}
 <div class="survivor stack">
 <p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}${changed.isPresent() ? "" : ": " + survivor.description()}
@@ -38,12 +40,12 @@ It is killed by <a href="#suggested-${survivor.killer().getAsInt()}">suggested t
 @elseif(survivor.startingPoint().isPresent())
 Start from the check <span class="mono">${survivor.startingPoint().get().check()}</span>, which is <span class="mono">${survivor.startingPoint().get().method()}</span>.
 @endif
-@if(survivor.replay().isPresent())
+@if(replay.isPresent())
 This command repeats the run on the original:
 @endif
 </p>
-@if(survivor.replay().isPresent())
-@template.piece.command(line = survivor.replay().get())
+@if(replay.isPresent())
+@template.piece.command(line = replay.get())
 @endif
 <p>Its exclusion, for <span class="mono">${survivor.target().exclusionsFile()}</span>:</p>
 @template.piece.command(line = mutation.entry())

@@ -1,4 +1,5 @@
 @import gossipkit.grading.core.diagram.Drawing
+@import gossipkit.grading.report.html.VersionKey
 
 @param Drawing drawing
 @param String name
@@ -41,5 +42,6 @@
 @endif
 @endfor
 </div>
-<p class="legend soft">@if(drawing.marksStep())<strong class="blamed">► the step that breaks the rule</strong> · @endif<span class="mono">o</span>&nbsp;call · <span class="mono">[3]</span>&nbsp;its number (a call without an effect may have no row) · <span class="mono">┊</span>&nbsp;timer · <span class="mono">!</span>&nbsp;changed · <span class="mono">#</span>&nbsp;crashed · <span class="mono">X</span>&nbsp;lost · <span class="mono">*</span>&nbsp;done by the check · <span class="mono">&gt;</span>&nbsp;printed</p>
+!{var version = VersionKey.of(drawing.diagram());}
+<p class="legend soft">@if(drawing.marksStep())<strong class="blamed">► the step that breaks the rule</strong> · @endif<span class="mono">o</span>&nbsp;call · <span class="mono">[3]</span>&nbsp;its number (a call without an effect may have no row) · <span class="mono">┊</span>&nbsp;timer · <span class="mono">!</span>&nbsp;changed · <span class="mono">#</span>&nbsp;crashed · <span class="mono">X</span>&nbsp;lost · <span class="mono">*</span>&nbsp;done by the check · <span class="mono">&gt;</span>&nbsp;printed@if(version.isPresent()) · <span class="mono">${"@0"}</span>&nbsp;${version.get().meaning()}@endif</p>
 </figure>

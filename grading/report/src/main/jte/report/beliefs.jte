@@ -1,5 +1,6 @@
 @import gossipkit.grading.core.diagram.BeliefChart
 @import gossipkit.grading.core.diagram.Diagram
+@import gossipkit.grading.report.html.VersionKey
 
 @param BeliefChart chart
 @param Diagram diagram
@@ -42,6 +43,10 @@
 @endif
 @if(chart.shows(chart.css(BeliefChart.Span.OTHER)))
 <li><b class="${chart.css(BeliefChart.Span.OTHER)}">?</b> something else, or not recorded</li>
+@endif
+!{var version = VersionKey.of(chart.legend());}
+@if(version.isPresent())
+<li><span class="mono">${"@0"}</span> ${version.get().meaning()}</li>
 @endif
 </ul>
 @if(!chart.faults().isEmpty())

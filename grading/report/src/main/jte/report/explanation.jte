@@ -19,8 +19,4 @@
 @if(check.suspects().areShownWith(page.hintSteps()))
 @template.report.suspects(view = new SuspectsView(check.suspects()))
 @endif
-@if(check.replayCommand(page.subject()).isPresent())
-<div><p class="eyebrow">Run it again</p>
-@template.piece.command(line = check.replayCommand(page.subject()).get())
-</div>
-@endif
+@template.report.replayCommands(commands = page.commands(), check = check)

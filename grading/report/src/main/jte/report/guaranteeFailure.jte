@@ -13,13 +13,11 @@
 @if(diagram.beliefs().isPresent())
 @template.report.beliefs(chart = diagram.beliefs().get(), diagram = diagram)
 @endif
-@template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`Each step of the run`, content = @`
+@template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`Steps of the run`, content = @`
 @template.piece.drawing(drawing = new Drawing(diagram), name = check.inWords())
 `)
 @endif
 @if(page.report().diagnosis().leadingGuarantee().filter(check::equals).isPresent())
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @endif
-@if(check.replayCommand(page.subject()).isPresent())
-@template.piece.command(line = check.replayCommand(page.subject()).get())
-@endif
+@template.report.replayCommands(commands = page.commands(), check = check)

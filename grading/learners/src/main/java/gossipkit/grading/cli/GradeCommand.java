@@ -30,6 +30,7 @@ import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -172,7 +173,10 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
-        Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, subject.localArgument(), hintSteps));
+        ReplayCommands commands = subject.isOfKit()
+                ? ReplayCommands.ofUser(subject.argument())
+                : ReplayCommands.ofSubmission(subject.localArgument(), Optional.of(Path.of(subject.argument())));
+        Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, commands, hintSteps));
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
             List<String> sources = report.files().stream()

@@ -107,9 +107,7 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
     }
 
     /** The command that repeats the witness on the original. */
-    public Optional<String> replay() {
-        return mutation.witness()
-                .flatMap(Witness::run)
-                .map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
+    public Optional<String> replay(KitCommand kit) {
+        return mutation.witness().flatMap(Witness::run).map(run -> kit.line("replay", run.token(), target.argument()));
     }
 }

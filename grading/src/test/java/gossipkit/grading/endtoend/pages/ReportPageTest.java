@@ -11,6 +11,7 @@ import gossipkit.grading.mutation.fixtures.Browser;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.platform.Reports;
 import gossipkit.grading.report.text.Feedback;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -113,7 +114,8 @@ class ReportPageTest {
         Feedback mark =
                 new Feedback(List.of("final mark: 9.0 of 100, not passed", "4 days late"), Optional.of(Points.of(9)));
         browser.open(Files.writeString(
-                folder.resolve("marked.html"), new ReportPage(Reports.graded("mine"), "mine", 1, mark).html()));
+                folder.resolve("marked.html"),
+                new ReportPage(Reports.graded("mine"), ReplayCommands.inHandout("mine"), 1, mark).html()));
 
         assertThat(fontSize(".final")).isGreaterThan(fontSize("#score") * 1.5);
         assertThat(browser.find(".score").getText()).startsWith("score of the checks: ");
@@ -292,6 +294,7 @@ class ReportPageTest {
 
     private static Path page(GradeReport grade) throws IOException {
         return Files.writeString(
-                folder.resolve("page.html"), new ReportPage(grade, HOSTILE, 3, new Feedback(List.of())).html());
+                folder.resolve("page.html"),
+                new ReportPage(grade, ReplayCommands.inHandout(HOSTILE), 3, new Feedback(List.of())).html());
     }
 }

@@ -28,7 +28,8 @@ public record KitCommand(String launcher, Shell shell) {
         return new KitCommand(shell.program(path), shell);
     }
 
-    private KitCommand withCourse(String folder) {
+    /** The same kit with {@code --course}, unless the folder is null. */
+    public KitCommand withCourse(String folder) {
         return folder == null ? this : new KitCommand(line("--course", folder), shell);
     }
 

@@ -37,7 +37,7 @@ public record Diagram(
     /** A run with at most so many rows is drawn whole. That is room for about 60 calls, and what they send. */
     public static final int WHOLE_ROWS_MAX = 100;
 
-    /** A longer run is cut down to so many rows and notes. */
+    /** A longer run is cut down to so many rows and notes, unless it breaks a guarantee. */
     public static final int LINES_MAX = 30;
 
     private static final Pattern SEED = Pattern.compile(", seed -?\\d+(, random stream -?\\d+)?");
@@ -109,7 +109,17 @@ public record Diagram(
             List<CallOutput> prints,
             List<RecordedCall> calls,
             int firstBlamedCall) {
-        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about);
+        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about, /* breaksGuarantee= */ false);
+    }
+
+    /** The diagram of a run that breaks a guarantee. Of a long run it keeps the turning points, not just the end. */
+    public static Optional<Diagram> ofBrokenGuarantee(
+            Story story,
+            Optional<String> about,
+            List<CallOutput> prints,
+            List<RecordedCall> calls,
+            int firstBlamedCall) {
+        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about, /* breaksGuarantee= */ true);
     }
 
     static String legible(String text) {

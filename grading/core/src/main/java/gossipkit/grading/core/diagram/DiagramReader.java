@@ -34,29 +34,32 @@ final class DiagramReader {
         this.firstBlamedCall = firstBlamedCall;
     }
 
-    Optional<Diagram> read(Optional<String> about) {
+    Optional<Diagram> read(Optional<String> about, boolean breaksGuarantee) {
         List<Row> all = RowReader.rows(story, calls, 0);
         if (all.isEmpty()) {
             return Optional.empty();
         }
         int rowsInAll = all.size() + (int) story.earlier();
         if (Selection.fits(all, Diagram.WHOLE_ROWS_MAX)) {
-            return Optional.of(diagram(select(all, true, about), unknown(), rowsInAll));
+            return Optional.of(diagram(select(all, true, about, breaksGuarantee), unknown(), rowsInAll));
         }
         Story.Prelude prelude = story.prelude();
         List<Row> rest = RowReader.rows(story, calls, prelude.events());
         int earlier = all.size() - rest.size();
         if (earlier < PRELUDE_MIN) {
-            return Optional.of(diagram(select(all, false, about), unknown(), rowsInAll));
+            return Optional.of(diagram(select(all, false, about, breaksGuarantee), unknown(), rowsInAll));
         }
         boolean whole = story.alone() && Selection.fits(rest, Diagram.WHOLE_ROWS_MAX);
-        return Optional.of(
-                diagram(select(rest, whole, about), earlier + " lines in which " + prelude.told(), rowsInAll));
+        return Optional.of(diagram(
+                select(rest, whole, about, breaksGuarantee), earlier + " lines in which " + prelude.told(), rowsInAll));
     }
 
-    private static Selection select(List<Row> rows, boolean whole, Optional<String> about) {
+    private static Selection select(List<Row> rows, boolean whole, Optional<String> about, boolean breaksGuarantee) {
+        if (breaksGuarantee && !whole) {
+            return Selection.ofTurningPoints(rows, Diagram.WHOLE_ROWS_MAX, about);
+        }
         int rowsMax = whole ? Diagram.WHOLE_ROWS_MAX : Diagram.LINES_MAX - HEAD_LINES;
-        return new Selection(rows, rowsMax, about);
+        return Selection.ofEnd(rows, rowsMax, about);
     }
 
     private String unknown() {

@@ -45,6 +45,11 @@ public record DiagramRow(
         text = Diagram.legible(text);
     }
 
+    /** What stands in place of the lines that are left out before it. */
+    String gapText() {
+        return leftOutBefore + (leftOutBefore == 1 ? " more line" : " more lines");
+    }
+
     /** The timers that its call sets or handles; empty if there are none. */
     public String timers() {
         return call.map(DiagramCall::timers).orElse("");

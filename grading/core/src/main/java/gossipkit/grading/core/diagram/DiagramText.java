@@ -65,7 +65,7 @@ final class DiagramText {
         for (int number = 0; number < diagram.rows().size(); number++) {
             DiagramRow row = diagram.rows().get(number);
             if (row.leftOutBefore() > 0) {
-                lines.addAll(note(row.leftOutBefore() + " more lines"));
+                lines.addAll(note(row.gapText()));
             }
             diagram.printedBefore(number).forEach(line -> lines.add(draw(line)));
             lines.addAll(draw(row));

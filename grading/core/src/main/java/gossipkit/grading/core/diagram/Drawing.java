@@ -85,7 +85,7 @@ public final class Drawing {
         int y = HEAD;
         for (int row = 0; row < ys.length; row++) {
             if (rows.get(row).leftOutBefore() > 0) {
-                gaps.add(new Gap(y + ROW / 2, rows.get(row).leftOutBefore() + " more lines"));
+                gaps.add(new Gap(y + ROW / 2, rows.get(row).gapText()));
                 y += ROW;
             }
             y = placePrinted(diagram.printedBefore(row), y) + ROW;

@@ -2,6 +2,8 @@ package gossipkit.grading.core.diagram;
 
 import gossipkit.tests.story.Names;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -10,50 +12,85 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * The rows that a reader needs: all of them, if there is room. Otherwise these are left out: idle calls, until there is
- * room; what is not about the member in question; what is quiet, until there is room; all that has been told before;
- * and then what is neither near the beginning nor near the end. The last call always stays.
- */
+/** The rows of a run that a reader needs: all of them, if there is room. The last call always stays. */
 final class Selection {
 
     /** So many rows at the end are left out only if they are about others. */
     private static final int LAST_ROWS = 4;
 
+    /** Enough for a probe through relays, from its Ping to the suspicion. */
+    private static final int CONTEXT_ROWS = 14;
+
     private final List<Row> rows;
     private final int rowsMax;
+    private final Set<Row> turningPoints = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<String> leftOut = new ArrayList<>();
     private final Map<Row, Integer> gaps = new IdentityHashMap<>();
-    private final List<String> members;
+    private final List<String> members = new ArrayList<>();
 
-    /**
-     * @param all the rows of a run
-     * @param rowsMax for how many there is room
-     * @param about the member in question, or none if all are
-     */
-    Selection(List<Row> all, int rowsMax, Optional<String> about) {
+    private Selection(List<Row> all, int rowsMax, List<Row> turningPoints) {
         this.rows = new ArrayList<>(all);
         this.rowsMax = rowsMax;
+        this.turningPoints.addAll(turningPoints);
         if (rows.size() > rowsMax) {
             leaveOut(idleBeforeTheEnd(all), "timer or tick that sent nothing", "timers and ticks that sent nothing");
         }
-        boolean fits = rows.size() <= rowsMax;
-        if (!fits) {
-            about.ifPresent(member -> leaveOut(row -> !row.isAbout(member), "line about others", "lines about others"));
-            leaveOut(Row::isQuiet, rowsMax, "quiet Ping or Ack", "quiet Pings and Acks");
+    }
+
+    /**
+     * For a run that fails in its last call. If there is no room, these are left out: idle calls; what is not about the
+     * member in question; what is quiet, until there is room; all that has been told before; and then what is neither
+     * near the beginning nor near the end.
+     *
+     * @param about the member in question, or none if all are
+     */
+    static Selection ofEnd(List<Row> all, int rowsMax, Optional<String> about) {
+        Selection selection = new Selection(all, rowsMax, List.of());
+        if (selection.rows.size() > rowsMax) {
+            selection.leaveOutOthers(about);
+            selection.leaveOut(Row::isQuiet, rowsMax, "quiet Ping or Ack", "quiet Pings and Acks");
+            selection.limitToColumns(about);
+            selection.leaveOutRepetitions();
+            selection.leaveOutMiddle();
         }
-        members = chosen(about);
-        if (!fits) {
-            leaveOut(row -> !row.isSeenBy(members), "line of other members", "lines of other members");
-            Set<Object> told = new HashSet<>();
-            int enough = rows.size() > rowsMax ? LAST_ROWS : rowsMax;
-            leaveOut(row -> !told.add(row.content()), enough, "repetition", "repetitions");
-            leaveOutMiddle();
+        return selection.withColumns(about);
+    }
+
+    /** For a run that breaks a guarantee: its {@link TurningPoints}, and the rows around the latest of them. */
+    static Selection ofTurningPoints(List<Row> all, int rowsMax, Optional<String> about) {
+        Selection selection = new Selection(all, rowsMax, TurningPoints.of(all, about));
+        if (selection.rows.size() > rowsMax) {
+            selection.leaveOutOthers(about);
+            selection.limitToColumns(about);
+            selection.leaveOutDistant();
         }
-        Set<String> left = new HashSet<>();
-        rows.forEach(row -> left.addAll(row.members()));
-        members.retainAll(left);
+        return selection.withColumns(about);
+    }
+
+    private void leaveOutOthers(Optional<String> about) {
+        about.ifPresent(member -> leaveOut(row -> !row.isAbout(member), "line about others", "lines about others"));
+    }
+
+    private void limitToColumns(Optional<String> about) {
+        members.addAll(chosen(about));
+        leaveOut(row -> !row.isSeenBy(members), "line of other members", "lines of other members");
+    }
+
+    private void leaveOutRepetitions() {
+        Set<Object> told = new HashSet<>();
+        int enough = rows.size() > rowsMax ? LAST_ROWS : rowsMax;
+        leaveOut(row -> !told.add(row.content()), enough, "repetition", "repetitions");
+    }
+
+    private Selection withColumns(Optional<String> about) {
+        if (members.isEmpty()) {
+            members.addAll(chosen(about));
+        }
+        members.retainAll(rows.stream().flatMap(row -> row.members().stream()).toList());
+        return this;
     }
 
     /** Whether so many lines hold all those rows, if idle calls are left out. */
@@ -99,15 +136,15 @@ final class Selection {
             busy.addAll(rows.get(i).members());
         }
         busy.retainAll(rows.stream().flatMap(row -> row.members().stream()).toList());
-        return new ArrayList<>(busy.stream()
+        return busy.stream()
                 .limit(DiagramText.MEMBERS_MAX)
                 .sorted(Names.BY_NAME)
-                .toList());
+                .toList();
     }
 
     private void leaveOut(Predicate<Row> which, String one, String many) {
         int before = rows.size();
-        rows.removeIf(row -> which.test(row) && !row.lastCall());
+        rows.removeIf(row -> which.test(row) && !row.lastCall() && !turningPoints.contains(row));
         note(before - rows.size(), one, many);
     }
 
@@ -139,6 +176,36 @@ final class Selection {
             }
         }
         cut(from, to);
+    }
+
+    private void leaveOutDistant() {
+        if (rows.size() <= rowsMax) {
+            return;
+        }
+        List<Integer> latestFirst = IntStream.iterate(rows.size() - 1, index -> index >= 0, index -> index - 1)
+                .filter(index -> turningPoints.contains(rows.get(index)))
+                .boxed()
+                .toList();
+        List<Integer> keptLatestFirst = Stream.of(
+                        latestFirst.stream().filter(index -> rows.get(index).lastCall()),
+                        latestFirst.stream(),
+                        latestFirst.stream().flatMap(this::context))
+                .flatMap(indexes -> indexes)
+                .distinct()
+                .limit(rowsMax)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        for (int i = 0; i < keptLatestFirst.size(); i++) {
+            int from = i + 1 < keptLatestFirst.size() ? keptLatestFirst.get(i + 1) + 1 : 0;
+            cut(from, keptLatestFirst.get(i));
+        }
+    }
+
+    /** The rows that follow from a fault, or that lead to any other turning point. The nearest comes first. */
+    private Stream<Integer> context(int point) {
+        int step = rows.get(point).done() && !rows.get(point).lastCall() ? 1 : -1;
+        return Stream.iterate(point + step, index -> index >= 0 && index < rows.size(), index -> index + step)
+                .limit(CONTEXT_ROWS);
     }
 
     private void cut(int from, int to) {

@@ -84,13 +84,15 @@ public record CheckReport(
 
     private static Optional<Diagram> diagram(Story run, CheckResult result) {
         Optional<String> about = result.failure().flatMap(Failure::about);
-        boolean charted = result.check().isGuarantee() && result.outcome() == Outcome.FAILED;
         int firstBlamedCall = result.failure().map(Failure::firstBlamedCall).orElse(0);
+        if (!result.check().isGuarantee() || result.outcome() != Outcome.FAILED) {
+            return Diagram.of(run, about, result.prints(), result.calls(), firstBlamedCall);
+        }
         List<String> states = result.run().orElseThrow() instanceof TracedRun traced
                 ? traced.words().states()
                 : List.of();
-        return Diagram.of(run, about, result.prints(), result.calls(), firstBlamedCall)
-                .map(diagram -> charted ? diagram.with(BeliefChart.of(run, result.calls(), about, states)) : diagram);
+        return Diagram.ofBrokenGuarantee(run, about, result.prints(), result.calls(), firstBlamedCall)
+                .map(diagram -> diagram.with(BeliefChart.of(run, result.calls(), about, states)));
     }
 
     private static List<Rule> broken(CheckResult result) {
@@ -206,15 +208,10 @@ public record CheckReport(
     }
 
     /**
-     * How to run the failing run again, as a file says it.
+     * How to run the failing run again, for a reader who calls the kit in that way.
      *
      * @param subject the subject as the user would type it again
      */
-    public Optional<String> replayCommand(String subject) {
-        return replayCommand(KitCommand.IN_FILES, subject);
-    }
-
-    /** The same for a reader who calls the kit in that way. */
     public Optional<String> replayCommand(KitCommand kit, String subject) {
         return replay.map(token -> kit.line("replay", token, subject));
     }

@@ -317,6 +317,51 @@ class DiagramTest {
     }
 
     @Test
+    void aBrokenGuaranteeKeepsTheLatestCrashAndSuspicionWithWhatLedToIt() {
+        for (int life = 0; life < 2; life++) {
+            long start = 10_000L * life;
+            trace.add(SwimTrace.noted(start, Optional.of(NODE3), "restart"));
+            IntStream.range(0, 150).forEach(i -> lost(start + i, "loss", NODE1, NODE3, new Ping(i, NODE1, List.of())));
+            trace.add(SwimTrace.crashed(start + 1_000, NODE3));
+            IntStream.range(200, 350)
+                    .forEach(i -> lost(start + 1_000 + i, "crashed", NODE2, NODE3, new Ping(i, NODE2, List.of())));
+            trace.add(SwimTrace.changed(
+                    start + 2_000, NODE2, NODE3, Optional.of(MemberState.ALIVE), MemberState.SUSPECT));
+            IntStream.range(400, 550)
+                    .forEach(i -> lost(start + 2_000 + i, "crashed", NODE2, NODE3, new Ping(i, NODE2, List.of())));
+        }
+
+        Diagram diagram = ofBrokenGuarantee(Optional.of("node3"));
+
+        assertThat(diagram.text())
+                .containsPattern("11000 .*# +crashed")
+                .containsPattern("11349 .*Ping 349.*\\n +12000 .*node3: ALIVE -> SUSPECT")
+                .containsPattern("12549 .*Ping 549");
+        assertThat(diagram.rows()).hasSizeLessThanOrEqualTo(Diagram.WHOLE_ROWS_MAX);
+        assertThat(diagram.rows().stream()
+                        .mapToInt(row -> 1 + row.leftOutBefore())
+                        .sum())
+                .isEqualTo(diagram.rowsInAll());
+    }
+
+    @Test
+    void aBrokenGuaranteeWithMoreFaultsThanRowsKeepsTheLatestAndTheLastCall() {
+        trace.add(SwimTrace.called(0, NODE1, "leave()"));
+        IntStream.range(0, 300).forEach(i -> trace.add(SwimTrace.noted(i, Optional.empty(), "fault " + i)));
+
+        assertThat(ofBrokenGuarantee(Optional.empty()).rows())
+                .map(DiagramRow::text)
+                .hasSize(Diagram.WHOLE_ROWS_MAX)
+                .startsWith("leave()")
+                .endsWith("fault 298", "fault 299");
+    }
+
+    private Diagram ofBrokenGuarantee(Optional<String> about) {
+        return Diagram.ofBrokenGuarantee(SwimWords.run(trace).story(), about, List.of(), List.of(), 0)
+                .orElseThrow();
+    }
+
+    @Test
     void aRunThatEndsWithNothingSaysSo() {
         trace.add(SwimTrace.crashed(10, NODE1));
         trace.lasts(5_000);

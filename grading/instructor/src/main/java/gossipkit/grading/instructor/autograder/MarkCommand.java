@@ -38,6 +38,7 @@ import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.platform.UploadMark;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -196,8 +197,8 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
 
     private Map<String, String> reports(GradeReport code, Feedback explanation, Optional<Points> mark) {
         Lab lab = code.lab();
-        return new TreeMap<>(
-                ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), explanation, mark));
+        return new TreeMap<>(ReportFiles.of(
+                code, ReplayCommands.inHandout(Subject.Starter.argumentFor(lab)), hint.steps(lab), explanation, mark));
     }
 
     private void write(Map<String, String> files) {

@@ -29,6 +29,7 @@ import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -265,7 +266,7 @@ public final class Verification {
                 : StarterCode.of(subjects.kit(), lab).selectionOf(Ungradable.orFault(subject::sources));
         GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
         int hints = Labs.of(lab.id()).terms().hints().orElse(1);
-        return ReportFiles.ofGrade(here, subject.argument(), hints).entrySet().stream()
+        return ReportFiles.ofGrade(here, ReplayCommands.inHandout(subject.argument()), hints).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();

@@ -37,9 +37,8 @@ public final class Reruns {
     }
 
     /** The launcher, with a placeholder for the folder of the course if there is one. */
-    static KitCommand kitInFiles() {
-        KitCommand kit = KitCommand.IN_FILES;
-        return ActiveCourse.folder().isEmpty() ? kit : new KitCommand(kit.line("--course", "COURSE"), kit.shell());
+    public static KitCommand kitInFiles() {
+        return ActiveCourse.folder().isEmpty() ? KitCommand.IN_FILES : KitCommand.IN_FILES.withCourse("COURSE");
     }
 
     private List<Rerun> list(String cache, String out) {

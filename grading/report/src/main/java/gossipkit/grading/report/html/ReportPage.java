@@ -11,7 +11,7 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.OpenTodos;
-import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.Result;
 import java.util.List;
@@ -24,11 +24,11 @@ import java.util.stream.Stream;
  * nothing of any network, with the same numbers as {@code report.json}.
  *
  * @param report what to tell
- * @param subject the subject as the user would type it again
+ * @param commands how its readers repeat a run
  * @param hintSteps how many of a check's hints to show
  * @param feedback what the instructor adds
  */
-public record ReportPage(GradeReport report, String subject, int hintSteps, Feedback feedback) {
+public record ReportPage(GradeReport report, ReplayCommands commands, int hintSteps, Feedback feedback) {
 
     /** So much of a failure is told where it is folded. */
     public static final int BRIEF_CHARS_MAX = 400;
@@ -143,7 +143,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
 
     /** How to get at the hints that are not shown, if there are any. */
     public Optional<String> furtherHints() {
-        return new FailureText(Paint.PLAIN, subject, hintSteps)
+        return new FailureText(commands, hintSteps)
                 .furtherHints(report.allItems().stream()
                         .flatMap(item -> item.writtenFailures().stream())
                         .toList())

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -36,10 +36,11 @@ final class ClassroomReport {
     private ClassroomReport() {}
 
     /** @param account how the mark was computed, or why there is none, a line each */
-    static String of(GradeReport report, String subject, int hintSteps, Optional<Points> mark, List<String> account) {
+    static String of(
+            GradeReport report, ReplayCommands commands, int hintSteps, Optional<Points> mark, List<String> account) {
         String why = account.isEmpty() ? ReportMark.line(report).orElse("") : String.join("\n", account);
-        ItemText texts = new ItemText(subject, hintSteps);
-        String command = KitCommand.IN_FILES.line("grade", subject)
+        ItemText texts = new ItemText(commands, hintSteps);
+        String command = commands.kit().line("grade", commands.subject())
                 + (report.header().seed().isPresent()
                         ? " --seed " + report.header().seed().getAsLong()
                         : "");

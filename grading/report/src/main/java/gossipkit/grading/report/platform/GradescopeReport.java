@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +42,9 @@ public final class GradescopeReport {
      *
      * @param account how the mark was computed, or why there is none, a line each
      */
-    static String of(GradeReport report, String subject, int hintSteps, Optional<Points> mark, List<String> account) {
-        return JsonText.of(tree(report, subject, hintSteps, mark.map(Points::value), account));
+    static String of(
+            GradeReport report, ReplayCommands commands, int hintSteps, Optional<Points> mark, List<String> account) {
+        return JsonText.of(tree(report, commands, hintSteps, mark.map(Points::value), account));
     }
 
     /**
@@ -53,8 +55,12 @@ public final class GradescopeReport {
      */
     public static String marked(
             GradeReport report, int hintSteps, double mark, List<String> account, Optional<String> onTests) {
-        ObjectNode root =
-                tree(report, Subject.Starter.argumentFor(report.lab()), hintSteps, Optional.of(mark), account);
+        ObjectNode root = tree(
+                report,
+                ReplayCommands.inHandout(Subject.Starter.argumentFor(report.lab())),
+                hintSteps,
+                Optional.of(mark),
+                account);
         String output = root.get("output").asText()
                 + onTests.map(text -> "\nYour tests\n\n" + text).orElse("");
         return JsonText.of(root.put("output", output));
@@ -75,14 +81,14 @@ public final class GradescopeReport {
     }
 
     private static ObjectNode tree(
-            GradeReport report, String subject, int hintSteps, Optional<Double> mark, List<String> account) {
+            GradeReport report, ReplayCommands commands, int hintSteps, Optional<Double> mark, List<String> account) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         mark.ifPresent(points -> root.put(SCORE, points));
         String output =
-                (account.isEmpty() ? "" : String.join("\n", account) + "\n\n") + summary(report, subject, hintSteps);
+                (account.isEmpty() ? "" : String.join("\n", account) + "\n\n") + summary(report, commands, hintSteps);
         ArrayNode tests = withOutput(root, output).withArrayProperty("tests");
         if (report.verdict() == Verdict.GRADED) {
-            ItemText texts = new ItemText(subject, hintSteps);
+            ItemText texts = new ItemText(commands, hintSteps);
             report.items().forEach(item -> addBox(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
             report.bonusItems().forEach(item -> addBoxOfBonus(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
         } else {
@@ -123,9 +129,9 @@ public final class GradescopeReport {
         box.put("visibility", SHOWN);
     }
 
-    private static String summary(GradeReport report, String subject, int hintSteps) {
+    private static String summary(GradeReport report, ReplayCommands commands, int hintSteps) {
         String apology =
                 NotGraded.apology(report.verdict()).map(text -> text + "\n\n").orElse("");
-        return apology + TextReport.summary(report, subject, hintSteps);
+        return apology + TextReport.summary(report, commands, hintSteps);
     }
 }

@@ -4,7 +4,7 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.OpenTodos;
-import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.util.List;
 
 /** What came of one item, for a box of its own: how many checks failed, why, and what is not written yet. */
@@ -13,11 +13,11 @@ final class ItemText {
     private final FailureText failures;
 
     /**
-     * @param subject the subject as the user would type it again
+     * @param commands how its readers repeat a run
      * @param hintSteps how many of a check's hints to show
      */
-    ItemText(String subject, int hintSteps) {
-        this.failures = new FailureText(Paint.PLAIN, subject, hintSteps);
+    ItemText(ReplayCommands commands, int hintSteps) {
+        this.failures = new FailureText(commands, hintSteps);
     }
 
     /** With each failure in full. What does not fit into so many bytes is left out whole, and counted. */

@@ -9,7 +9,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
-import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.Result;
 
 /**
@@ -39,8 +39,8 @@ final class JunitReport {
         this.failures = failures;
     }
 
-    static String of(GradeReport report, String subject, int hintSteps) {
-        return new JunitReport(report, new FailureText(Paint.PLAIN, subject, hintSteps)).write();
+    static String of(GradeReport report, ReplayCommands commands, int hintSteps) {
+        return new JunitReport(report, new FailureText(commands, hintSteps)).write();
     }
 
     private String write() {

@@ -7,7 +7,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
-import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
@@ -37,10 +37,10 @@ final class MarkdownReport {
         this.failures = failures;
     }
 
-    static String of(GradeReport report, String subject, int hintSteps) {
-        MarkdownReport markdown = new MarkdownReport(report, new FailureText(Paint.PLAIN, subject, hintSteps));
+    static String of(GradeReport report, ReplayCommands commands, int hintSteps) {
+        MarkdownReport markdown = new MarkdownReport(report, new FailureText(commands, hintSteps));
         markdown.writeHead();
-        markdown.text.append('\n').append(fenced(TextReport.summary(report, subject, hintSteps)));
+        markdown.text.append('\n').append(fenced(TextReport.summary(report, commands, hintSteps)));
         if (report.verdict() == Verdict.GRADED) {
             markdown.writeBonus();
             markdown.writeFailures();

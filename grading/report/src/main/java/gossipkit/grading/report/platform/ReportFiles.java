@@ -5,7 +5,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.JsonReport;
-import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import gossipkit.grading.report.text.TextReport;
 import java.util.Collections;
@@ -23,7 +23,7 @@ public final class ReportFiles {
      * The content of each file by its name. The result in those for platforms is the {@link ReportMark}.
      *
      * @param report what to tell
-     * @param subject the subject as the user would type it again
+     * @param subject the subject as a learner names it in a handout
      * @param hintSteps how many of a check's hints to show; {@code report.json} has the first, whatever this is
      */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps) {
@@ -32,12 +32,12 @@ public final class ReportFiles {
 
     /** The same, with an instructor's paragraphs at the top of the three files that people read. */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
-        return of(report, subject, hintSteps, feedback, ReportMark.points(report));
+        return of(report, ReplayCommands.inHandout(subject), hintSteps, feedback, ReportMark.points(report));
     }
 
     /** The files with that mark as the result for platforms, which get none if it is empty. The feedback says why. */
     public static Map<String, String> of(
-            GradeReport report, String subject, int hintSteps, Feedback feedback, Optional<Points> mark) {
+            GradeReport report, ReplayCommands commands, int hintSteps, Feedback feedback, Optional<Points> mark) {
         List<String> account = mark.equals(ReportMark.points(report)) ? List.of() : feedback.paragraphs();
         List<String> added = feedback.paragraphs();
         String text = added.isEmpty()
@@ -46,26 +46,26 @@ public final class ReportFiles {
         String markdown = added.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
         Map<String, String> files = new LinkedHashMap<>();
         files.put("report.json", JsonReport.of(report));
-        files.put("report.txt", text + TextReport.withAllFailures(report, Paint.PLAIN, subject, hintSteps));
-        files.put("report.html", new ReportPage(report, subject, hintSteps, feedback).html());
-        files.put("report.md", markdown + MarkdownReport.of(report, subject, hintSteps));
-        files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
-        files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps, mark, account));
-        files.put("classroom.json", ClassroomReport.of(report, subject, hintSteps, mark, account));
+        files.put("report.txt", text + TextReport.inFile(report, commands, hintSteps));
+        files.put("report.html", new ReportPage(report, commands, hintSteps, feedback).html());
+        files.put("report.md", markdown + MarkdownReport.of(report, commands, hintSteps));
+        files.put("junit.xml", JunitReport.of(report, commands, hintSteps));
+        files.put("gradescope.json", GradescopeReport.of(report, commands, hintSteps, mark, account));
+        files.put("classroom.json", ClassroomReport.of(report, commands, hintSteps, mark, account));
         return Collections.unmodifiableMap(files);
     }
 
-    /** The files of {@code kit grade}, which say what the course's final mark counts beside this score. */
-    public static Map<String, String> ofGrade(GradeReport report, String subject, int hintSteps) {
-        Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
-        return ofUpload(report, subject, hintSteps, omissions);
-    }
-
-    /** The files of {@link GradeReport#forUpload}. Programs read the verdict in JSON and XML, so these keep the original. */
-    public static Map<String, String> ofUpload(GradeReport report, String subject, int hintSteps, Feedback feedback) {
-        Map<String, String> files = new LinkedHashMap<>(of(report.forUpload(), subject, hintSteps, feedback));
+    /**
+     * The files of {@code kit grade}, which show {@link GradeReport#forUpload} and say what the course's final mark
+     * counts beside this score. Programs read the verdict in JSON and XML, so these keep the original.
+     */
+    public static Map<String, String> ofGrade(GradeReport report, ReplayCommands commands, int hintSteps) {
+        Feedback feedback = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
+        GradeReport upload = report.forUpload();
+        Map<String, String> files =
+                new LinkedHashMap<>(of(upload, commands, hintSteps, feedback, ReportMark.points(upload)));
         files.put("report.json", JsonReport.of(report));
-        files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
+        files.put("junit.xml", JunitReport.of(report, commands, hintSteps));
         return Collections.unmodifiableMap(files);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One check that did not pass: in full, or in short. */
 public final class FailureText {
@@ -21,7 +22,7 @@ public final class FailureText {
     private static final int COLUMNS_MIN = 20;
 
     private final Paint paint;
-    private final String subject;
+    private final ReplayCommands commands;
     private final int hintSteps;
     private final int columns;
     private final int commandColumns;
@@ -37,10 +38,19 @@ public final class FailureText {
 
     /** For a screen that cuts off longer lines, so that even a command must be split. */
     public FailureText(Paint paint, String subject, int hintSteps, int columns) {
+        this(paint, new ReplayCommands(paint.kit(), subject), hintSteps, columns);
+    }
+
+    /** For a file. */
+    public FailureText(ReplayCommands commands, int hintSteps) {
+        this(Paint.PLAIN, commands, hintSteps, Integer.MAX_VALUE);
+    }
+
+    private FailureText(Paint paint, ReplayCommands commands, int hintSteps, int columns) {
         this.commandColumns = Math.max(COLUMNS_MIN, columns);
         this.columns = Math.min(commandColumns, paint.columns());
         this.paint = paint;
-        this.subject = subject;
+        this.commands = commands;
         this.hintSteps = hintSteps;
     }
 
@@ -83,11 +93,14 @@ public final class FailureText {
         return lines;
     }
 
-    /** The command that runs it again, if there is one. */
+    /** The commands that run it again, if there are any. */
     List<String> replay(CheckReport check) {
-        return check.replayCommand(paint.kit(), subject)
-                .map(command -> paint.kit().shell().lines("    replay    " + command, commandColumns))
-                .orElse(List.of());
+        return Stream.of(
+                        commands.forReader(check).map("    replay    "::concat),
+                        commands.forInstructor(check).map("              or as the instructor: "::concat))
+                .flatMap(Optional::stream)
+                .flatMap(line -> commands.kit().shell().lines(line, commandColumns).stream())
+                .toList();
     }
 
     /** The run as a diagram between two empty lines, if there is one. */
@@ -154,7 +167,7 @@ public final class FailureText {
 
     /** How to get a failure in full that is only shown in short. */
     Optional<String> howToUnfold(CheckReport check) {
-        return check.replayCommand(paint.kit(), subject).map(command -> paint.weak("  to see one in full: " + command));
+        return commands.forReader(check).map(command -> paint.weak("  to see one in full: " + command));
     }
 
     /** What was expected and found, in one line of at most {@code charsMax} characters. */

@@ -28,10 +28,10 @@ public final class TextReport {
     private Optional<ClosingFailure> closing = Optional.empty();
     private final StringBuilder text = new StringBuilder();
 
-    private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
+    private TextReport(Paint paint, FailureText failures, boolean allFailures) {
         this.allFailures = allFailures;
         this.paint = paint;
-        this.failures = new FailureText(paint, subject, hintSteps);
+        this.failures = failures;
     }
 
     /**
@@ -41,7 +41,7 @@ public final class TextReport {
      * @param hintSteps how many of a check's hints to show
      */
     public static String of(GradeReport report, Paint paint, String subject, int hintSteps) {
-        return new TextReport(paint, subject, hintSteps, false).write(report);
+        return new TextReport(paint, new FailureText(paint, subject, hintSteps), false).write(report);
     }
 
     /**
@@ -49,21 +49,26 @@ public final class TextReport {
      */
     public static String onTerminal(
             GradeReport report, Paint paint, String subject, int hintSteps, CheckCatalogue checks) {
-        TextReport screen = new TextReport(paint, subject, hintSteps, false);
+        TextReport screen = new TextReport(paint, new FailureText(paint, subject, hintSteps), false);
         screen.closing = Optional.of(new ClosingFailure(paint, subject, hintSteps, checks));
         return screen.write(report);
     }
 
     /** The report with each cause of failures in full, not only the first. */
     public static String withAllFailures(GradeReport report, Paint paint, String subject, int hintSteps) {
-        return new TextReport(paint, subject, hintSteps, true).write(report);
+        return new TextReport(paint, new FailureText(paint, subject, hintSteps), true).write(report);
+    }
+
+    /** The report with each cause of failures in full, for a file. */
+    public static String inFile(GradeReport report, ReplayCommands commands, int hintSteps) {
+        return new TextReport(Paint.PLAIN, new FailureText(commands, hintSteps), true).write(report);
     }
 
     /**
      * What there is to say of the whole, without colours: for those who show the items and their failures themselves.
      */
-    public static String summary(GradeReport report, String subject, int hintSteps) {
-        TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps, false);
+    public static String summary(GradeReport report, ReplayCommands commands, int hintSteps) {
+        TextReport summary = new TextReport(Paint.PLAIN, new FailureText(commands, hintSteps), false);
         summary.start(report);
         summary.text.append(new GuaranteesText(Paint.PLAIN, summary.failures).of(report, false));
         return summary.finish(report);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -48,6 +49,7 @@ class ClassroomReportTest {
     }
 
     private static String fileOf(GradeReport report) {
-        return ClassroomReport.of(report, "exercise", 1, ReportMark.points(report), List.of());
+        return ClassroomReport.of(
+                report, ReplayCommands.inHandout("exercise"), 1, ReportMark.points(report), List.of());
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +133,8 @@ class GradescopeReportTest {
     private static JsonNode written(GradeReport report) throws IOException {
         JsonNode root = JsonMapper.builder()
                 .build()
-                .readTree(GradescopeReport.of(report, "my project", 1, ReportMark.points(report), List.of()));
+                .readTree(GradescopeReport.of(
+                        report, ReplayCommands.inHandout("my project"), 1, ReportMark.points(report), List.of()));
         assertThat(KEYS).containsAll(keys(root));
         assertThat(root.get("output_format").asText()).isEqualTo("text");
         assertThat(root.get("visibility").asText()).isEqualTo("visible");

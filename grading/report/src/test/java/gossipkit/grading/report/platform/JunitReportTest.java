@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 import java.io.StringReader;
@@ -54,7 +55,7 @@ class JunitReportTest {
 
     @Test
     void theSuiteCountsThem() {
-        assertThat(JunitReport.of(Reports.graded(), "exercise", 1))
+        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1))
                 .contains(" tests=\"8\" errors=\"4\" skipped=\"0\" failures=\"2\">");
     }
 
@@ -75,7 +76,7 @@ class JunitReportTest {
 
     @Test
     void seedAndPointsAreProperties() {
-        assertThat(JunitReport.of(Reports.graded(), "exercise", 1))
+        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1))
                 .contains(
                         "<property name=\"seed\" value=\"7\"/>",
                         "<property name=\"score\" value=\"13.2\"/>",
@@ -111,7 +112,7 @@ class JunitReportTest {
 
     /** As Surefire's own reader does, which makes a suite of each class; after a check against the schema. */
     private static List<ReportTestSuite> read(GradeReport report) throws Exception {
-        String xml = JunitReport.of(report, "exercise", 1);
+        String xml = JunitReport.of(report, ReplayCommands.inHandout("exercise"), 1);
         schema().newValidator().validate(new StreamSource(new StringReader(xml)));
         TestSuiteXmlParser parser = new TestSuiteXmlParser(new NullConsoleLogger());
         List<ReportTestSuite> suites = parser.parse(new InputStreamReader(

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.Feedback;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ class MarkInReportsTest {
 
     @Test
     void aLimitedScoreHasItsMarkBesideIt() throws IOException {
-        Map<String, String> files = ReportFiles.ofGrade(Reports.losing(305), "exercise", 1);
+        Map<String, String> files = ReportFiles.ofGrade(Reports.losing(305), ReplayCommands.inHandout("exercise"), 1);
 
         for (String name : List.of("report.txt", "report.md", "report.html", "gradescope.json", "classroom.json")) {
             assertThat(files.get(name)).as(name).contains("mark of the code: 69.0 of 100, the limit without a pass");
@@ -33,7 +34,7 @@ class MarkInReportsTest {
 
     @Test
     void aScoreThatCountsInFullStandsAlone() throws IOException {
-        Map<String, String> files = ReportFiles.ofGrade(Reports.losing(300), "exercise", 1);
+        Map<String, String> files = ReportFiles.ofGrade(Reports.losing(300), ReplayCommands.inHandout("exercise"), 1);
 
         assertThat(files.values()).noneMatch(text -> text.contains("mark of the code"));
         assertThat(results(files)).containsOnly(70.0);
@@ -42,7 +43,7 @@ class MarkInReportsTest {
     @Test
     void theStarterKeepsItsScoreButGetsNeitherMarkNorPass() throws IOException {
         GradeReport starter = Reports.losing(200).withFiles(STARTER);
-        Map<String, String> files = ReportFiles.ofGrade(starter, "exercise", 1);
+        Map<String, String> files = ReportFiles.ofGrade(starter, ReplayCommands.inHandout("exercise"), 1);
 
         assertThat(starter.passed()).isFalse();
         assertThat(files.get("report.txt"))
@@ -57,15 +58,16 @@ class MarkInReportsTest {
         GradeReport correct = Reports.losing(0).withFiles(STARTER);
 
         assertThat(correct.passed()).isTrue();
-        assertThat(results(ReportFiles.ofGrade(correct, "exercise", 1))).containsOnly(100.0);
+        assertThat(results(ReportFiles.ofGrade(correct, ReplayCommands.inHandout("exercise"), 1)))
+                .containsOnly(100.0);
     }
 
     @Test
     void platformsGetTheFinalMarkWithItsAccount() throws IOException {
         Feedback account = new Feedback(List.of("2 days late"));
 
-        Map<String, String> files =
-                ReportFiles.of(Reports.losing(0), "exercise", 1, account, Optional.of(new Points(803)));
+        Map<String, String> files = ReportFiles.of(
+                Reports.losing(0), ReplayCommands.inHandout("exercise"), 1, account, Optional.of(new Points(803)));
 
         assertThat(results(files)).containsOnly(80.3);
         assertThat(List.of(files.get("gradescope.json"), files.get("classroom.json")))
@@ -76,7 +78,8 @@ class MarkInReportsTest {
     void withoutAFinalMarkPlatformsGetNothingToAddUp() throws IOException {
         Feedback why = new Feedback(List.of("no final mark: too late"));
 
-        Map<String, String> files = ReportFiles.of(Reports.losing(0), "exercise", 1, why, Optional.empty());
+        Map<String, String> files =
+                ReportFiles.of(Reports.losing(0), ReplayCommands.inHandout("exercise"), 1, why, Optional.empty());
 
         for (String name : List.of("gradescope.json", "classroom.json")) {
             assertThat(json(files, name).findValues("score")).as(name).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.ReplayCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ class MarkdownReportTest {
 
     @Test
     void isATableAndTheFailures() {
-        String markdown = MarkdownReport.of(Reports.graded("hello"), "exercise", 1);
+        String markdown = MarkdownReport.of(Reports.graded("hello"), ReplayCommands.inHandout("exercise"), 1);
 
         assertThat(markdown).startsWith("""
                 # not passed: 13.2 of 25. Task 6 is next
@@ -67,7 +68,8 @@ class MarkdownReportTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GRADED")
     void aSubjectWithoutAGradeHasTheReason(Verdict verdict) {
-        String markdown = MarkdownReport.of(Reports.ungraded(verdict, "such a reason"), "exercise", 1);
+        String markdown =
+                MarkdownReport.of(Reports.ungraded(verdict, "such a reason"), ReplayCommands.inHandout("exercise"), 1);
 
         assertThat(markdown)
                 .startsWith("# " + NotGraded.title(verdict) + (verdict.hasScore() ? ": 0.0 of 10\n" : ": no score\n"))
@@ -80,7 +82,7 @@ class MarkdownReportTest {
     void whatASubmissionSaysIsCodeAndNothingElse() {
         for (GradeReport report :
                 List.of(Reports.graded(Reports.HOSTILE), Reports.ungraded(Verdict.FORBIDDEN, Reports.HOSTILE))) {
-            String markdown = MarkdownReport.of(report, "exercise'`[x](y)<b>", 1);
+            String markdown = MarkdownReport.of(report, ReplayCommands.inHandout("exercise'`[x](y)<b>"), 1);
             assertThat(code(markdown)).anyMatch(text -> text.contains("<script>hostile()</script>"));
             assertThat(nodes(markdown))
                     .allMatch(node -> node instanceof HtmlBlock html
@@ -102,7 +104,8 @@ class MarkdownReportTest {
 
     @Test
     void staysSmallWhateverIsSaidAndCountsWhatItLeavesOut() {
-        String markdown = MarkdownReport.of(Reports.failed(100, "\u4e2d".repeat(20_000)), "exercise", 3);
+        String markdown = MarkdownReport.of(
+                Reports.failed(100, "\u4e2d".repeat(20_000)), ReplayCommands.inHandout("exercise"), 3);
 
         assertThat(markdown.getBytes(StandardCharsets.UTF_8))
                 .hasSizeBetween(MarkdownReport.BYTES_MAX * 9 / 10, MarkdownReport.BYTES_MAX);

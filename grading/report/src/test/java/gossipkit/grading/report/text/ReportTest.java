@@ -128,7 +128,7 @@ class ReportTest {
                         """, "--all-failures");
         assertThat(TextReport.withAllFailures(report, Paint.PLAIN, "exercise", 1))
                 .containsSubsequence("rule P4", "refutation.c  FAILED\n    rule M1", "fails on rule M1: leave.b");
-        assertThat(new ReportPage(report, "exercise", 1, new Feedback(List.of())).html())
+        assertThat(new ReportPage(report, ReplayCommands.inHandout("exercise"), 1, new Feedback(List.of())).html())
                 .containsSubsequence("What broke first", "#ping_ack.a");
     }
 
