@@ -19,7 +19,7 @@
 <li class="quoted"><strong>like ${name}</strong></li>
 @endfor
 @for(var name : group.submissions())
-<li class="quoted">${page.name(name)}</li>
+<li class="quoted">@template.classreport.name(name = page.name(name), link = page.links().get(name))</li>
 @endfor
 </ul></li>
 @endfor

@@ -1,6 +1,10 @@
 @import gossipkit.grading.gradebook.MarkSheet
+@import java.util.Map
 
 @param MarkSheet marks
+@param Map<String, String> links
+<%-- Many notices are folded, or they would push the table of submissions far down. --%>
+!{boolean few = marks.notices().size() <= 4;}
 
 <section class="card stack" aria-labelledby="notices">
 <h2 id="notices">Marks and notices</h2>
@@ -11,10 +15,11 @@
 <p class="soft">Read these notices before you use the marks. To set a mark yourself, enter <code>name</code>, <code>mark</code> and <code>reason</code> in the table of <code>--adjust</code>, and run the batch again.</p>
 @endif
 @for(var group : marks.noticesByKind().entrySet())
-<h3>${group.getKey().title()} (${group.getValue().size()})</h3>
+@template.piece.fold(id = "notices-" + group.getKey().name(), open = few, summary = @`<h3>${group.getKey().title()} (${group.getValue().size()})</h3>`, content = @`
 <dl class="entries notices" data-kind="${group.getKey().name()}">
 @for(var one : group.getValue())
-<div><dt class="quoted">${one.whoText()}</dt><dd class="quoted">${one.notice().text()}@if(!one.notice().remedy().isEmpty()): <em>${one.notice().remedy()}</em>@endif</dd><dd class="marks number">
+!{var linked = one.submissions().stream().filter(links::containsKey).toList();}
+<div><dt class="quoted">@template.classreport.name(name = one.whoText(), link = linked.size() == 1 ? links.get(linked.get(0)) : null)@if(linked.size() > 1)@for(var name : linked)<p class="file"><a href="${links.get(name)}">${name}</a></p>@endfor@endif</dt><dd class="quoted">${one.notice().text()}@if(!one.notice().remedy().isEmpty()): <em>${one.notice().remedy()}</em>@endif</dd><dd class="marks number">
 @if(one.mark().isPresent())
 <p><span class="soft">mark given</span> ${one.markText()}</p>
 @endif
@@ -24,5 +29,6 @@
 </dd></div>
 @endfor
 </dl>
+`)
 @endfor
 </section>

@@ -5,8 +5,11 @@
 
 <section class="card stack" aria-labelledby="rules">
 <h2 id="rules">${CohortPhrases.RULES}</h2>
+@if(!page.report().starters().isEmpty())
+<p id="starters">${CohortPhrases.STARTERS} @template.classreport.names(page = page, submissions = page.report().starters()).</p>
+@endif
 @if(page.report().rules().isEmpty())
-<p class="soft">No graded submission fails a check that names a rule.</p>
+<p class="soft">No code that a learner has written fails a check that names a rule.</p>
 @else
 <p class="soft">${CohortPhrases.RULES_NOTE} Open a rule to see the smallest failure in the cohort.</p>
 <ol class="rules">

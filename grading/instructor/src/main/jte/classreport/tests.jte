@@ -14,16 +14,17 @@
 @template.piece.course(terms = all.order().lab().terms())
 </header>
 <main class="stack">
-@template.classreport.notices(marks = all.shownMarks())
-@template.classreport.marks(marks = all.shownMarks())
+@template.classreport.notices(marks = all.shownMarks(), links = all.links())
 <section class="card stack" aria-labelledby="submissions">
 <h2 id="submissions">Submissions</h2>
 <p>${graded} of ${rows.size()} were graded. A test is wrong if it fails on a correct implementation.</p>
+@template.classreport.filter()
 <div class="scroll" tabindex="0" role="group" aria-label="Table of submissions">
-<table class="sortable">
+<table class="sortable submissions">
 <thead><tr>
 <th scope="col"><button type="button">Submission</button></th>
 <th scope="col" class="right"><button type="button">Score</button></th>
+<th scope="col" class="right"><button type="button">Final mark</button></th>
 <th scope="col" class="right"><button type="button">Mutants killed</button></th>
 <th scope="col" class="right"><button type="button">Tests</button></th>
 <th scope="col" class="right"><button type="button">Wrong tests</button></th>
@@ -40,7 +41,8 @@
 ${i + 1}
 @endif
 </th>
-<td class="number right" data-value="${report.verdict().hasScore() ? report.score().tenths() : -1}">${row.score()}<p class="soft">${all.marks().marksOf(row.name())}</p></td>
+<td class="number right" data-value="${report.verdict().hasScore() ? report.score().tenths() : -1}">${row.score()}</td>
+@template.classreport.mark(marks = all.marks(), submission = row.name())
 <td class="number right" data-value="${report.killed()}">${ran ? "" + report.killed() : ""}</td>
 <td class="number right" data-value="${report.tests().size()}">${ran ? "" + report.tests().size() : ""}</td>
 <td class="number right" data-value="${report.wrong()}">${ran ? "" + report.wrong() : ""}</td>
@@ -55,6 +57,7 @@ ${i + 1}
 </table>
 </div>
 </section>
+@template.classreport.marks(marks = all.shownMarks())
 @if(graded > 0)
 <section class="card stack" aria-labelledby="mutants">
 <h2 id="mutants">Mutants</h2>

@@ -104,19 +104,21 @@ public record MarkSheet(
         return new MarkSheet(List.of(), anonymousNotices, anonymousAuthors, total, points, upload);
     }
 
-    /** The final marks of a submission's authors, in words; empty if they are just its score. */
+    /** The final mark of each author of a submission, or just one if they all have the same. */
     public String marksOf(String submission) {
-        List<Author> all = authorsOf(Harmless.name(submission));
-        if (all.stream()
-                .allMatch(author ->
-                        author.written && author.mark.orElseThrow().account().isEmpty())) {
-            return "";
-        }
-        return all.stream()
+        List<String> marks = authorsOf(Harmless.name(submission)).stream()
                 .map(author -> author.mark
-                        .map(mark -> "final mark " + mark.points() + (author.written ? "" : " (not written)"))
+                        .map(mark -> mark.points() + (author.written ? "" : " (not written)"))
                         .orElse("no mark"))
-                .collect(Collectors.joining(", "));
+                .toList();
+        return marks.stream().distinct().count() == 1 ? marks.get(0) : String.join(", ", marks);
+    }
+
+    /** The lowest final mark among the authors of a submission, if any has a mark. */
+    public Optional<Points> lowestMarkOf(String submission) {
+        return authorsOf(Harmless.name(submission)).stream()
+                .flatMap(author -> author.mark.map(Mark::points).stream())
+                .min(Comparator.naturalOrder());
     }
 
     /** The authors of a submission; empty if the roster does not identify them. */

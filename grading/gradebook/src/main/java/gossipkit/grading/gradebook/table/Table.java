@@ -51,7 +51,7 @@ public final class Table {
     public static Table read(Path file, TableLayout layout, Consumer<String> warnings) {
         Table table = new Table(TableHeader.find(TableFile.grids(file, warnings), layout), layout);
         if (table.rows.isEmpty() && !layout.values().isEmpty()) {
-            warnings.accept(table.source() + " has no rows, so it changes nothing");
+            warnings.accept(table.source() + " has no rows");
         }
         return table;
     }

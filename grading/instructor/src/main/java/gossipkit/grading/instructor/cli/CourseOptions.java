@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -66,15 +67,21 @@ final class CourseOptions {
             shownNames.put(id, order.hiddenChecks() ? id : masked);
             shownNames.put(masked, shownNames.get(id));
         });
-        List<String> checks =
-                catalogue.base().stream().map(CheckInfo::id).collect(Collectors.toCollection(ArrayList::new));
+        List<String> checks = Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream())
+                .map(CheckInfo::id)
+                .collect(Collectors.toCollection(ArrayList::new));
         checks.addAll(shownNames.keySet());
+        List<String> keys = SharedMistake.possibleKeys(lab, checks);
         Comments said = opened.terms()
                 .table("comments", comments, Comments.LAYOUT)
                 .map(table -> table.reportIgnored(opened.terms()::tell))
-                .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks))
-                        .renamed(shownNames))
+                .map(table -> Comments.of(table, keys).renamed(shownNames))
                 .orElse(Comments.NONE);
+        opened.terms()
+                .warnOfLoss(
+                        "comments",
+                        Comments.LAYOUT,
+                        kept -> said.removalOf(Comments.ofEarlierRun(kept, keys).renamed(shownNames)));
         List<SubjectSources> known = new ArrayList<>();
         new OptionalSteps(opened.gradebook())
                 .attempt("search for copies of the lab's solutions", () -> Samples.right(lab, equipment.kit()))

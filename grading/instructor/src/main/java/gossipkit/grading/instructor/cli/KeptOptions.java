@@ -130,9 +130,6 @@ final class KeptOptions {
         Path file = given.get();
         Table table = Table.read(file, layout, notices);
         results.requireSpared(file);
-        if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
-            warnOfDroppedRows(kept.get(), table, layout);
-        }
         String ending = OptionsFolder.TABLE_ENDINGS.stream()
                 .filter(file.toString()::endsWith)
                 .findFirst()
@@ -143,21 +140,40 @@ final class KeptOptions {
             throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
         }
         filesToDrop.addAll(names);
+        if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
+            warnOfLoss(option, layout, earlier -> droppedRows(earlier, table));
+        }
         return Optional.of(table);
     }
 
-    /** An instructor may think that a second table adds to the first. */
-    private void warnOfDroppedRows(Path kept, Table table, TableLayout layout) {
+    /**
+     * Warns of what is lost if this run replaces or forgets that option's kept table. An instructor may think that a
+     * second table adds to the first.
+     *
+     * @param loss the warning for the kept table, if it needs one
+     */
+    void warnOfLoss(String option, TableLayout layout, Function<Table, Optional<String>> loss) {
+        Optional<Path> dropped = OptionsFolder.TABLE_ENDINGS.stream()
+                .map(option::concat)
+                .filter(filesToDrop::contains)
+                .map(folder.path()::resolve)
+                .filter(Files::exists)
+                .findFirst();
         try {
-            Set<String> dropped = rowsOf(Table.read(kept, layout, warning -> {}));
-            dropped.removeAll(rowsOf(table));
-            if (!dropped.isEmpty()) {
-                warn(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size()
-                        + "): " + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX));
-            }
+            dropped.map(file -> Table.read(file, layout, warning -> {}))
+                    .flatMap(loss)
+                    .ifPresent(this::warn);
         } catch (UsageError e) {
-            warn(table.source() + " replaces an earlier table that cannot be read: " + e.getMessage());
+            warn("this run drops an earlier table of --" + option + " that cannot be read: " + e.getMessage());
         }
+    }
+
+    private static Optional<String> droppedRows(Table earlier, Table table) {
+        Set<String> dropped = rowsOf(earlier);
+        dropped.removeAll(rowsOf(table));
+        return Optional.of(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size()
+                        + "): " + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX))
+                .filter(any -> !dropped.isEmpty());
     }
 
     private static Set<String> rowsOf(Table table) {

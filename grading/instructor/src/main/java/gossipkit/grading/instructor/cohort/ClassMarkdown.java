@@ -103,6 +103,9 @@ final class ClassMarkdown {
         }
         section(CohortPhrases.RULES);
         line(CohortPhrases.RULES_NOTE);
+        if (!report.starters().isEmpty()) {
+            line("\n" + CohortPhrases.STARTERS + " " + code(report.starters()) + ".");
+        }
         table("rule", "submissions", "what it demands");
         report.rules()
                 .forEach(one -> row(one.rule(), one.submissions(), one.rule().sentence()));

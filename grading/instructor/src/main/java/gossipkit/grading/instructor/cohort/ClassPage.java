@@ -9,8 +9,10 @@ import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.html.Tone;
 import gossipkit.grading.report.text.NotGraded;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -18,8 +20,9 @@ import java.util.stream.Collectors;
  * What the template of {@code class.html} shows.
  *
  * @param report what to tell
+ * @param links where the report of each submission lies, by its name; empty if the page is anonymous
  */
-public record ClassPage(ClassReport report) {
+public record ClassPage(ClassReport report, Map<String, String> links) {
 
     private static final int RULES_SHOWN = 10;
     private static final String PASSED = "passed";
@@ -27,7 +30,11 @@ public record ClassPage(ClassReport report) {
 
     /** The page. It tells times, so no two batches write the same one. */
     public static String of(ClassReport report) {
-        return Templates.fill("classreport/classreport.jte", new ClassPage(report));
+        Map<String, String> links = new HashMap<>();
+        report.rows()
+                .forEach(row -> link(row.entry())
+                        .ifPresent(link -> links.put(row.entry().name(), link)));
+        return Templates.fill("classreport/classreport.jte", new ClassPage(report, links));
     }
 
     /** What the layout needs to know. */
@@ -35,7 +42,7 @@ public record ClassPage(ClassReport report) {
         return Page.of("Cohort report on " + report.setting().lab() + ", "
                         + report.marks().total())
                 .withStyle("sortable.css", "classreport.css")
-                .withScript("sortable.js", "comments.js");
+                .withScript("sortable.js", "submissions.js", "comments.js");
     }
 
     /** The roster's names of the authors of a submission; its own name if they are not known. */
@@ -44,11 +51,6 @@ public record ClassPage(ClassReport report) {
         return authors.isEmpty()
                 ? submission
                 : authors.stream().map(MarkSheet.Author::name).distinct().collect(Collectors.joining(" + "));
-    }
-
-    /** The same for several submissions. */
-    public String names(List<String> submissions) {
-        return submissions.stream().map(this::name).collect(Collectors.joining(", "));
     }
 
     /** The rules that most fail at. */

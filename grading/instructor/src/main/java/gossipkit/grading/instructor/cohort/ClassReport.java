@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cohort;
 
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.Gradebook;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param marks what the gradebook has
  * @param scores how the scores of the others lie
  * @param shared the mistakes that several make
+ * @param otherChecks the checks that several fail, apart from those in {@code shared}
  * @param verdicts how many have which, also those that nobody has
  * @param graded how many submissions have a grade: items, rules and mutants are about these
  * @param items how they did at each item, the hardest first
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
  * @param withoutMutants why they were compared with none, if so
  * @param similarity the sources that are alike
  * @param rows all submissions, sorted by name
+ * @param cohort hashes by which a browser knows this cohort again, also after some have handed in anew
  */
 public record ClassReport(
         Setting setting,
@@ -42,6 +45,7 @@ public record ClassReport(
         MarkSheet marks,
         Scores scores,
         List<SharedMistake> shared,
+        List<SharedMistake> otherChecks,
         SortedMap<Verdict, Integer> verdicts,
         int graded,
         List<ItemStanding> items,
@@ -50,7 +54,10 @@ public record ClassReport(
         List<MutantStanding> mutants,
         Optional<String> withoutMutants,
         SourceSimilarity similarity,
-        List<Row> rows) {
+        List<Row> rows,
+        List<String> cohort) {
+
+    private static final int HASH_CHARS = 8;
 
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
     private static final Comparator<Entry> SECRET_ORDER = Comparator.comparing(
@@ -87,6 +94,15 @@ public record ClassReport(
         return similarity.groups();
     }
 
+    /** The names of the submissions that are the untouched starter. */
+    public List<String> starters() {
+        return rows.stream()
+                .map(Row::entry)
+                .filter(Entry::isStarter)
+                .map(Entry::name)
+                .toList();
+    }
+
     /** How many tried the bonus. */
     public int bonusTried() {
         return bonus.stream().mapToInt(ItemStanding::graded).max().orElse(0);
@@ -106,12 +122,14 @@ public record ClassReport(
                 .map(entry -> new Row(entry, Likeness.of(entry.failed(), mistakes)))
                 .toList();
         MarkSheet shown = setting.anonymous ? marks.anonymous(numbers(named, entries)) : marks;
+        List<SharedMistake> shared = SharedMistake.of(graded, gathering.mistakes(), comments);
         return new ClassReport(
                 setting,
                 attention(entries, shown.problems()),
                 shown,
                 Scores.of(graded),
-                SharedMistake.of(graded, gathering.mistakes(), comments),
+                shared,
+                SharedMistake.otherChecks(graded, gathering.mistakes(), shared),
                 verdicts(entries),
                 graded.size(),
                 ItemStanding.of(graded, false),
@@ -120,7 +138,19 @@ public record ClassReport(
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),
                 SourceSimilarity.of(entries, gathering.known()),
-                rows);
+                rows,
+                cohort(named));
+    }
+
+    /** A hash covers a name and its author's own code, so that nobody can look up a name on an anonymous page. */
+    private static List<String> cohort(List<Entry> named) {
+        return named.stream()
+                .filter(entry -> !entry.isStarter())
+                .flatMap(entry -> entry.sources().stream()
+                        .map(sources -> new Sha256().addPart(entry.name()).add(sources.hash())))
+                .map(hash -> hash.hex().substring(0, HASH_CHARS))
+                .sorted()
+                .toList();
     }
 
     private static List<Gradebook.Problem> attention(List<Entry> entries, List<Gradebook.Problem> problems) {

@@ -10,7 +10,9 @@ public final class CohortPhrases {
     public static final String TRIED = "Of those who tried it";
     public static final String RULES = "Rules, most failures first";
     public static final String RULES_NOTE =
-            "How many submissions fail a check of the rule. A check can cover several rules.";
+            "How many submissions fail a check of the rule. A check can cover several rules."
+                    + " One that stops at a TODO does not count.";
+    public static final String STARTERS = "The untouched starter, which counts for no rule:";
     public static final String MUTANTS = "Mutants that fail the same checks";
     public static final String MUTANTS_NOTE =
             "Exactly: how many submissions fail the same checks as the mutant. Nearly: at least "

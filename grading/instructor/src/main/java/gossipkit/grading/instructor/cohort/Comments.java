@@ -11,8 +11,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What an instructor says to all who make the same mistake.
@@ -35,18 +37,27 @@ public record Comments(SortedMap<String, String> byMistake) {
      * @throws UsageError if a row names none of them
      */
     public static Comments of(Table table, Collection<String> keys) {
+        return read(table, keys, row -> {
+            throw row.wrong(
+                    table.indexOf(CHECK),
+                    "is no check or clause of this lab: copy the name of a shared mistake from class.html");
+        });
+    }
+
+    /** As {@link #of}, for the table of an earlier run, which may name checks that the lab has lost since. */
+    public static Comments ofEarlierRun(Table table, Collection<String> keys) {
+        return read(table, keys, row -> SharedMistake.withoutAnswer(row.cell(table.indexOf(CHECK))));
+    }
+
+    private static Comments read(Table table, Collection<String> keys, Function<InputRow, String> unknownKey) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
         SortedMap<String, String> comments = new TreeMap<>();
         for (InputRow row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
             String typed = SharedMistake.withoutAnswer(row.cell(check));
             String answer = row.cell(check).substring(typed.length());
-            String id = keys.stream()
-                    .filter(typed::equalsIgnoreCase)
-                    .findFirst()
-                    .orElseThrow(() -> row.wrong(
-                            check,
-                            "is no check or clause of this lab: copy the name of a shared mistake from class.html"));
+            String id =
+                    keys.stream().filter(typed::equalsIgnoreCase).findFirst().orElseGet(() -> unknownKey.apply(row));
             if (!row.cell(comment).isEmpty()) {
                 comments.merge(id + answer, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
             }
@@ -65,6 +76,19 @@ public record Comments(SortedMap<String, String> byMistake) {
         return new Comments(renamed);
     }
 
+    /** Counts and quotes the earlier comments that these lack; empty if there are none. */
+    public Optional<String> removalOf(Comments earlier) {
+        List<String> removed = earlier.byMistake.keySet().stream()
+                .filter(key -> !byMistake.containsKey(key))
+                .map(key -> "on " + key + ": " + earlier.byMistake.get(key))
+                .toList();
+        if (removed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("this run removes " + removed.size() + (removed.size() == 1 ? " comment" : " comments")
+                + " of an earlier run: " + Harmless.line(String.join("; ", removed), Harmless.CHARS_MAX));
+    }
+
     /** A notice for each comment that no report shows. */
     public List<Notice> unusedIn(Gathering gathering) {
         return byMistake.keySet().stream()
@@ -78,7 +102,7 @@ public record Comments(SortedMap<String, String> byMistake) {
 
     /** Those for the author of that report. */
     public List<String> on(GradeReport report) {
-        return SharedMistake.keysOf(report).stream()
+        return SharedMistake.commentKeysOf(report).stream()
                 .filter(byMistake::containsKey)
                 .map(key -> "on " + SharedMistake.withoutAnswer(key) + ": " + byMistake.get(key))
                 .toList();

@@ -25,11 +25,13 @@ import java.util.TreeSet;
  * @param verdict whether there is a grade
  * @param reason why there is none, in a line; it may tell the submission's name
  * @param passed whether it passed
+ * @param isStarter whether it was graded, and is the untouched starter
  * @param score all points but those of the bonus
  * @param items the points of each item, in the rubric's order, with those of the bonus if it was tried
  * @param failed the ids of the checks that did not pass, in the catalogue's order
  * @param mistakes its keys of {@link SharedMistake}s, starting with that of its first failure
- * @param rules the rules that the failed checks are about
+ * @param commentKeys the keys under which a comment reaches it
+ * @param rules the rules that its {@linkplain #breaches breaches} are about
  * @param sources what of its sources can be compared, if they could be read
  * @param millis how long grading it took, if that is known
  */
@@ -39,10 +41,12 @@ public record Entry(
         Verdict verdict,
         Optional<String> reason,
         boolean passed,
+        boolean isStarter,
         Points score,
         Map<Item, Points> items,
         List<String> failed,
         List<String> mistakes,
+        List<String> commentKeys,
         Set<Rule> rules,
         Optional<Sources> sources,
         OptionalLong millis) {
@@ -64,9 +68,8 @@ public record Entry(
     /** What that report says. */
     public static Entry of(
             String name, String folder, GradeReport report, Optional<Sources> sources, OptionalLong millis) {
-        List<CheckReport> failures = failures(report);
         Set<Rule> rules = new TreeSet<>();
-        failures.forEach(check -> rules.addAll(rulesOf(check, report.lab())));
+        breaches(report).forEach(check -> rules.addAll(rulesOf(check, report.lab())));
         Map<Item, Points> items = new TreeMap<>();
         report.allItems().forEach(item -> items.put(item.item(), item.points()));
         return new Entry(
@@ -77,18 +80,29 @@ public record Entry(
                         .filter(why -> report.verdict() != Verdict.GRADED)
                         .flatMap(why -> why.lines().findFirst()),
                 report.passed(),
+                report.verdict() == Verdict.GRADED && report.isUntouchedStarter(),
                 report.score(),
                 items,
-                failures.stream().map(CheckReport::id).toList(),
+                failures(report).stream().map(CheckReport::id).toList(),
                 SharedMistake.keysOf(report),
+                SharedMistake.commentKeysOf(report),
                 rules,
                 sources,
                 millis);
     }
 
     /** The checks that a submission is to answer for: where there is no grade, none has run. */
-    static List<CheckReport> failures(GradeReport report) {
+    private static List<CheckReport> failures(GradeReport report) {
         return report.verdict() == Verdict.GRADED ? report.failures() : List.of();
+    }
+
+    /** The failures that count against a rule. Code that nobody has written yet breaks none. */
+    static List<CheckReport> breaches(GradeReport report) {
+        return report.isUntouchedStarter()
+                ? List.of()
+                : failures(report).stream()
+                        .filter(check -> !check.isUnwritten())
+                        .toList();
     }
 
     /** The rules that a check is about. The sentence of a first page's property counts as one. */
@@ -136,10 +150,12 @@ public record Entry(
                 verdict,
                 Optional.empty(),
                 passed,
+                isStarter,
                 score,
                 items,
                 failed,
                 mistakes,
+                commentKeys,
                 rules,
                 sources,
                 millis);
@@ -149,6 +165,20 @@ public record Entry(
     Entry without(Set<Long> prints) {
         Optional<Sources> rest =
                 sources.map(all -> new Sources(all.hash(), all.prints().without(prints)));
-        return new Entry(name, folder, verdict, reason, passed, score, items, failed, mistakes, rules, rest, millis);
+        return new Entry(
+                name,
+                folder,
+                verdict,
+                reason,
+                passed,
+                isStarter,
+                score,
+                items,
+                failed,
+                mistakes,
+                commentKeys,
+                rules,
+                rest,
+                millis);
     }
 }

@@ -60,7 +60,9 @@ public final class Gathering {
             failure.classicMistake()
                     .ifPresent(name -> mistakes.merge(name, Example.ofClassicMistake(failure), SMALLER));
         }
-        for (CheckReport failure : Entry.failures(report)) {
+        SharedMistake.failedChecksOf(report)
+                .forEach(failure -> mistakes.merge(failure.id(), Example.of(failure), SMALLER));
+        for (CheckReport failure : Entry.breaches(report)) {
             Entry.rulesOf(failure, report.lab())
                     .forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
         }
@@ -102,6 +104,6 @@ public final class Gathering {
     }
 
     synchronized boolean hasMistake(String key) {
-        return entries.stream().anyMatch(entry -> entry.mistakes().contains(key));
+        return entries.stream().anyMatch(entry -> entry.commentKeys().contains(key));
     }
 }

@@ -34,12 +34,27 @@ public record SharedMistake(String id, String check, String message, List<String
     /** Follows the id of a check, with a hash of the answer. */
     private static final Pattern ANSWER = Pattern.compile(" answer [0-9a-f]{8}$");
 
+    private static final Comparator<SharedMistake> COMMONEST_FIRST =
+            Comparator.comparing((SharedMistake one) -> -one.submissions.size()).thenComparing(SharedMistake::id);
+
     /** What a submission may share with others, starting with the best description of its first failure. */
     static List<String> keysOf(GradeReport report) {
         return report.diagnosis().mistakes().stream()
                 .flatMap(failure -> Stream.concat(failure.classicMistake().stream(), keysOf(failure)))
                 .distinct()
                 .toList();
+    }
+
+    /** The keys under which a comment reaches the author of that report. */
+    static List<String> commentKeysOf(GradeReport report) {
+        return Stream.concat(keysOf(report).stream(), failedChecksOf(report).map(CheckReport::id))
+                .distinct()
+                .toList();
+    }
+
+    /** Also those of guarantees, of the bonus, and without points. Omits those not run or stopped at a TODO. */
+    static Stream<CheckReport> failedChecksOf(GradeReport report) {
+        return report.allChecks().filter(check -> !check.passed() && !check.didNotRun() && !check.isUnwritten());
     }
 
     /** The clause, or else the wrong answer and how the check ended; then the check, since a comment may be for all who fail it. */
@@ -88,30 +103,57 @@ public record SharedMistake(String id, String check, String message, List<String
      * @param examples by {@linkplain #keysOf key}
      */
     static List<SharedMistake> of(List<Entry> graded, Map<String, Example> examples, Comments comments) {
-        Stream<String> shownFirst = graded.stream()
-                .flatMap(entry -> entry.mistakes().stream().limit(1))
-                .sorted();
         Set<List<String>> seen = new HashSet<>();
-        List<SharedMistake> shared = new ArrayList<>();
-        for (String key : Stream.concat(comments.byMistake().keySet().stream(), shownFirst)
+        Stream<String> groups = graded.stream()
+                .filter(entry -> !entry.isStarter())
+                .flatMap(entry -> entry.mistakes().stream().limit(1))
+                .sorted()
                 .distinct()
-                .toList()) {
-            List<String> names = graded.stream()
-                    .filter(entry -> entry.mistakes().contains(key))
-                    .map(Entry::name)
-                    .toList();
-            Optional<Example> example = Optional.ofNullable(examples.get(key)).filter(any -> !names.isEmpty());
-            String check = example.map(Example::check).orElse(key);
-            String comment = comments.byMistake().getOrDefault(key, "");
-            boolean isNewGroup = seen.add(names) && names.size() > 1;
-            if (isNewGroup || !comment.isEmpty()) {
-                shared.add(new SharedMistake(
-                        key, check, example.map(Example::message).orElse(""), names, comment));
-            }
-        }
-        shared.sort(Comparator.comparing((SharedMistake one) -> -one.submissions.size())
-                .thenComparing(SharedMistake::id));
-        return shared;
+                .filter(key -> isShared(key, graded) && seen.add(namesWith(key, graded)));
+        return Stream.concat(groups, comments.byMistake().keySet().stream())
+                .distinct()
+                .map(key -> of(key, graded, examples, comments))
+                .sorted(COMMONEST_FIRST)
+                .toList();
+    }
+
+    /** The checks that several fail, apart from those that are {@code listed} already; the commonest first. */
+    static List<SharedMistake> otherChecks(
+            List<Entry> graded, Map<String, Example> examples, List<SharedMistake> listed) {
+        List<String> taken = listed.stream().map(SharedMistake::id).toList();
+        return examples.values().stream()
+                .map(Example::check)
+                .distinct()
+                .filter(check -> !taken.contains(check) && isShared(check, graded))
+                .map(check -> of(check, graded, examples, Comments.NONE))
+                .sorted(COMMONEST_FIRST)
+                .toList();
+    }
+
+    private static SharedMistake of(String key, List<Entry> graded, Map<String, Example> examples, Comments comments) {
+        Optional<Example> example = Optional.ofNullable(examples.get(key));
+        return new SharedMistake(
+                key,
+                example.map(Example::check).orElse(key),
+                example.map(Example::message).orElse(""),
+                namesWith(key, graded),
+                comments.byMistake().getOrDefault(key, ""));
+    }
+
+    /** Untouched starters do not count: their authors have made no mistake. */
+    private static boolean isShared(String key, List<Entry> graded) {
+        return graded.stream()
+                        .filter(entry ->
+                                !entry.isStarter() && entry.commentKeys().contains(key))
+                        .count()
+                > 1;
+    }
+
+    private static List<String> namesWith(String key, List<Entry> graded) {
+        return graded.stream()
+                .filter(entry -> entry.commentKeys().contains(key))
+                .map(Entry::name)
+                .toList();
     }
 
     /** {@code 11 share this mistake}, or less if they have less in common. */

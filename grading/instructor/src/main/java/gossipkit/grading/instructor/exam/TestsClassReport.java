@@ -139,6 +139,15 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         return order.anonymous() ? marks.anonymous(numbers) : marks;
     }
 
+    /** The link to each submission's report, by its printable name; empty if the page is anonymous. */
+    public Map<String, String> links() {
+        Map<String, String> links = new HashMap<>();
+        if (!order.anonymous()) {
+            rows.forEach(row -> links.put(Harmless.name(row.name()), row.link()));
+        }
+        return links;
+    }
+
     /** A submission's name, safe to show. */
     public static String name(Row row) {
         return Harmless.line(row.name(), Harmless.CHARS_MAX);
@@ -147,7 +156,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
     public Page page() {
         return Page.of("Own tests of the lab " + order.lab())
                 .withStyle("sortable.css", "classreport.css")
-                .withScript("sortable.js");
+                .withScript("sortable.js", "submissions.js");
     }
 
     void write(OutputFolder out) {

@@ -12,6 +12,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.gradebook.TestCourse;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.mutation.fixtures.Browser;
 import gossipkit.grading.report.platform.Reports;
@@ -126,7 +127,7 @@ class ClassPageTest {
 
         assertThat(browser.all("h2"))
                 .extracting(WebElement::getText)
-                .startsWith("Marks and notices", "Scores of the checks", "Shared mistakes");
+                .startsWith("Marks and notices", "Submissions", "Scores of the checks", "Shared mistakes");
         assertThat(browser.find(".notices").getText())
                 .isEqualTo("dan\nit does not compile: nothing in dan\nmark given 0.0");
     }
@@ -134,21 +135,121 @@ class ClassPageTest {
     @Test
     void aCommentIsSavedAsBatchReadsIt() throws IOException {
         String comment = "Say \"goodbye\", then go;\nsee L1";
-        browser.open(ofFour);
-        browser.run("addEventListener('click', event => event.preventDefault())");
+        browser.open(page("saved", pair("ada", "bob")));
 
         browser.find(".shared textarea").sendKeys(comment);
-        browser.find("#save-comments").click();
 
-        String saved = URI.create(browser.find("#save-comments").getDomAttribute("href"))
-                .getSchemeSpecificPart()
-                .split(",", 2)[1];
-        Table table =
-                Table.read(Files.writeString(folder.resolve("comments.csv"), saved), Comments.LAYOUT, warning -> {});
-        String mistake = browser.find(".shared summary .mono").getText();
-        assertThat(Comments.of(table, SharedMistake.possibleKeys(Swim.LAB, List.of()))
-                        .byMistake())
-                .isEqualTo(Map.of(mistake, comment));
+        assertThat(saved())
+                .isEqualTo(Map.of(browser.find(".shared summary .mono").getText(), comment));
+    }
+
+    @Test
+    void typedTextSurvivesAReloadAndIsSavedWithTheEarlierComments() throws IOException {
+        browser.open(page("reloaded", pair("ada", "bob").commented(Map.of("G3", "Send more"))));
+        browser.unfold();
+        field("leave.check").sendKeys("<b>Say goodbye");
+
+        browser.reload();
+
+        assertThat(browser.find("#other-checks .draft").getText()).isEqualTo("This change is not in the reports yet.");
+        assertThat(saved()).isEqualTo(Map.of("G3", "Send more", "leave.check", "<b>Say goodbye"));
+        assertThat(browser.violations()).isEmpty();
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void aDraftShowsTheCommentThatItWouldReplace() throws IOException {
+        browser.open(page("replaced", pair("ada", "bob")));
+        browser.unfold();
+        field("leave.check").sendKeys("Mine");
+
+        browser.open(page("replaced", pair("ada", "bob").commented(Map.of("leave.check", "A colleague's"))));
+
+        assertThat(browser.find(".draft").getText()).endsWith("They have: A colleague's");
+        assertThat(saved()).isEqualTo(Map.of("leave.check", "Mine"));
+    }
+
+    @Test
+    void aSavedDraftGivesWayToWhatTheBatchHasRead() throws IOException {
+        browser.open(page("edited", pair("ada", "bob")));
+        browser.unfold();
+        field("leave.check").sendKeys("With a tpyo");
+        assertThat(saved()).hasSize(1);
+
+        browser.open(page("edited", pair("ada", "bob").commented(Map.of("leave.check", "Without a typo"))));
+
+        assertThat(saved()).isEqualTo(Map.of("leave.check", "Without a typo"));
+    }
+
+    @Test
+    void aDraftOutlastsItsGroupAndALateSubmission() throws IOException {
+        browser.open(page("regraded", pair("ada", "bob")));
+        browser.unfold();
+        field("leave.check").sendKeys("Say goodbye");
+
+        Classes later = new Classes().with("ada", Swim.item("leave")).withSource("bob", "class Mended {}");
+        browser.open(page("regraded", later.with("eve")));
+
+        assertThat(field("leave.check").isDisplayed()).isTrue();
+        assertThat(saved()).isEqualTo(Map.of("leave.check", "Say goodbye"));
+    }
+
+    @Test
+    void aDraftStaysWithItsCohortAndItsFolder() throws IOException {
+        browser.open(page("this-year", pair("ada", "bob").anonymous()));
+        browser.unfold();
+        field("leave.check").sendKeys("Say goodbye");
+
+        browser.open(page("elsewhere", pair("ada", "bob").anonymous()));
+        assertThat(saved()).isEmpty();
+        browser.open(page("this-year", pair("eve", "max").anonymous()));
+        assertThat(saved()).isEmpty();
+        Path sameCohort = page("this-year", pair("ada", "bob").anonymous());
+        String text = Files.readString(sameCohort);
+        browser.open(Files.writeString(sameCohort, text.replace("data-lab=\"swim\"", "data-lab=\"rumour\"")));
+        assertThat(saved()).isEmpty();
+        browser.open(Files.writeString(sameCohort, text));
+        assertThat(saved()).containsOnlyKeys("leave.check");
+    }
+
+    @Test
+    void filtersByNameAndResult() throws IOException {
+        Classes all = pair("Zo\u00eb van Dijk", "Zoe Li").with("Ada").with("Zoe Wu", Verdict.NOT_COMPILED);
+        browser.open(page("filtered", all));
+
+        browser.find("#filter-name").sendKeys("zoe");
+        assertThat(names()).containsExactly("Zoe Li", "Zoe Wu", "Zo\u00eb van Dijk");
+        browser.find("#filter-result [value='passed']").click();
+        assertThat(names()).containsExactly("Zoe Li", "Zo\u00eb van Dijk");
+        browser.find("#filter-name").sendKeys(" dijk");
+        assertThat(names()).containsExactly("Zo\u00eb van Dijk");
+        assertThat(browser.find("#filter-count").getText()).isEqualTo("1 of 4 shown");
+    }
+
+    @Test
+    void theFinalMarkStandsBesideTheScoreAndSorts() throws IOException {
+        TestCourse course = new TestCourse(folder, "Name\nEmmy\nKurt\n").handIn("emmy", "kurt");
+        course.late("Kurt,2").graded();
+        ClassReport report =
+                new Classes().with("emmy").with("kurt").report(course.book().sheet());
+        browser.open(Files.writeString(folder.resolve("late.html"), ClassPage.of(report)));
+
+        browser.all(".sortable thead button").get(2).click();
+
+        assertThat(browser.find("[aria-sort]").getText()).isEqualTo("Final mark");
+        assertThat(browser.all(".sortable td.mark")).map(WebElement::getText).containsExactly("67.5", "87.5");
+    }
+
+    @Test
+    void manyNoticesDoNotPushTheTableDown() throws IOException {
+        Classes all = new Classes();
+        for (int i = 0; i < 40; i++) {
+            all.with("learner " + i, Verdict.NOT_COMPILED);
+        }
+        browser.open(page("many", all));
+
+        assertThat(browser.find("#notices-ZERO summary").getText()).isEqualTo("The mark is 0 (40)");
+        assertThat(browser.find("table.submissions").getLocation().y).isLessThan(700);
     }
 
     @Test
@@ -230,8 +331,9 @@ class ClassPageTest {
                 .contains(
                         "<script>hostile()</script>", "?[31mred?[0m", "left ?right?", "</td></table></style></script>");
         assertThat(browser.all("body script")).hasSize(1);
-        assertThat(browser.all(
-                        "img, iframe, [onclick], [onerror], a:not([href^='reports/folder%20of'], #save-comments)"))
+        assertThat(
+                        browser.all(
+                                "img, iframe, [onclick], [onerror], a:not([href^='reports/folder%20of'], nav [href^='#'], #save-comments)"))
                 .isEmpty();
         assertThat(browser.sidewaysScroll()).isZero();
         assertThat(browser.violations()).isEmpty();
@@ -258,8 +360,32 @@ class ClassPageTest {
         assertThat(text.getBytes(StandardCharsets.UTF_8).length).isBetween(1_000_000, BYTES_MAX);
     }
 
+    /** Two who fail the same two checks. */
+    private static Classes pair(String one, String other) {
+        Item[] failed = {Swim.item("refutation"), Swim.item("leave")};
+        return new Classes().with(one, failed).with(other, failed);
+    }
+
+    private static WebElement field(String check) {
+        return browser.find("textarea[data-check='" + check + "']");
+    }
+
+    /** Presses the link that saves the comments, and reads its file as a batch does. */
+    private static Map<String, String> saved() throws IOException {
+        browser.run("addEventListener('click', event => event.preventDefault(), {once: true})");
+        WebElement link = browser.find("#save-comments");
+        link.click();
+        String text =
+                URI.create(link.getDomAttribute("href")).getSchemeSpecificPart().split(",", 2)[1];
+        Table table =
+                Table.read(Files.writeString(folder.resolve("comments.csv"), text), Comments.LAYOUT, warning -> {});
+        return Comments.of(table, SharedMistake.possibleKeys(Swim.LAB, List.of("leave.check")))
+                .byMistake();
+    }
+
     private static List<String> names() {
         return browser.all(".sortable tbody th").stream()
+                .filter(WebElement::isDisplayed)
                 .map(WebElement::getText)
                 .toList();
     }

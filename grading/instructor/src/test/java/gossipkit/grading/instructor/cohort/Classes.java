@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cohort;
 
+import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.diagram.Diagram;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Made-up classes: each item has one check, worth all of it, of the rule that is as many places down the list. */
@@ -44,6 +46,7 @@ public final class Classes {
 
     private final Gathering gathering = new Gathering(List.of());
     private boolean anonymous;
+    private Comments comments = Comments.NONE;
 
     /** With a submission that fails the checks of those items. */
     Classes with(String name, Item... failed) {
@@ -66,6 +69,19 @@ public final class Classes {
     /** With one of that source that passes all. */
     Classes withSource(String name, String source) {
         return with(name, graded(Outcome.FAILED, Classes::broken, Diagrams.of("sent")), source);
+    }
+
+    /** With an untouched starter that has no TODO, and so gives a wrong answer in each check. */
+    Classes withStarter(String name) {
+        Item[] all = Swim.LAB.exercise().items().toArray(Item[]::new);
+        FileSelection files = new FileSelection("A.java", List.of(), List.of(), 0, List.of(), List.of(), true);
+        GradeReport report = graded(Outcome.FAILED, Classes::broken, Diagrams.of("sent"), all);
+        return with(name, report.withFiles(Optional.of(files)), "class Starter {}");
+    }
+
+    Classes commented(Map<String, String> byMistake) {
+        comments = new Comments(new TreeMap<>(byMistake));
+        return this;
     }
 
     /** With one that has no grade. */
@@ -131,7 +147,7 @@ public final class Classes {
                 mistakes,
                 new Setting(Swim.LAB, "1.0.0", OptionalLong.of(7), "process", anonymous),
                 marks,
-                Comments.NONE);
+                comments);
     }
 
     /** One that has failed the checks of those items, with that outcome and run, and says that. */

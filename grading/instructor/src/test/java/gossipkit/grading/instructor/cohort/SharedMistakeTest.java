@@ -73,6 +73,61 @@ class SharedMistakeTest {
         assertThat(comments.on(nine)).isEmpty();
     }
 
+    @Test
+    void eachCheckThatSeveralFailIsListedOnce() {
+        ClassReport report = new Classes()
+                .with("ada", Swim.item("bootstrap"), Swim.item("refutation"), Swim.item("leave"))
+                .with("bob", Swim.item("ping_ack"), Swim.item("refutation"), Swim.item("leave"))
+                .commented(Map.of("leave.check", "Say goodbye"))
+                .report();
+
+        assertThat(report.shared()).extracting(SharedMistake::id).containsExactly("leave.check");
+        assertThat(report.otherChecks())
+                .extracting(SharedMistake::id, SharedMistake::submissions)
+                .containsExactly(tuple("refutation.check", List.of("ada", "bob")));
+    }
+
+    @Test
+    void aCommentOnACheckDoesNotHideTheGroupOfTheSameLearners() {
+        ClassReport report = new Classes()
+                .with("ada", breaking(TOO_FEW, "leave"), "")
+                .with("bob", breaking(TOO_FEW, "leave"), "")
+                .commented(Map.of("leave.check", "Say goodbye"))
+                .report();
+
+        assertThat(report.shared()).extracting(SharedMistake::id).containsExactly(TOO_FEW, "leave.check");
+    }
+
+    @Test
+    void aCheckOutsideTheTasksCanGetAComment() {
+        GradeReport failing = breaking(TOO_FEW, "leave");
+        GradeReport onlyGuarantee = failing.with(List.of(), List.of()).withGuarantees(failing.failures());
+        Classes all = new Classes().with("ada", onlyGuarantee, "").with("bob", onlyGuarantee, "");
+
+        assertThat(all.report().otherChecks()).extracting(SharedMistake::id).containsExactly("leave.check");
+        assertThat(new Comments(new TreeMap<>(Map.of("leave.check", "Run it"))).on(onlyGuarantee))
+                .containsExactly("on leave.check: Run it");
+    }
+
+    @Test
+    void unwrittenCodeSharesNoMistakeAndBreaksNoRule() {
+        GradeReport stopped = Classes.graded(
+                Outcome.CRASHED, check -> Messages.unwritten("TODO 9: leave"), Diagrams.of("sent"), Swim.item("leave"));
+        ClassReport report = new Classes()
+                .withStarter("ada")
+                .withStarter("bob")
+                .with("eve", stopped, "")
+                .with("max", stopped, "")
+                .report();
+
+        assertThat(report.shared()).isEmpty();
+        assertThat(report.otherChecks()).isEmpty();
+        assertThat(report.rules()).isEmpty();
+        assertThat(ClassMarkdown.of(report))
+                .containsOnlyOnce(CohortPhrases.STARTERS + " `ada`, `bob`.")
+                .doesNotContain("###");
+    }
+
     private static GradeReport breaking(String clause, String task) {
         return report(Outcome.FAILED, Failure.ofRule(clause, "3", "another number", Optional.empty()), task);
     }

@@ -26,7 +26,7 @@ record Listings(String screen, Path out) {
     List<String> onPage() throws IOException {
         List<String> lists =
                 find("(?s)<dl class=\"entries notices\"(.*?)</dl>", Files.readString(out.resolve("class.html")));
-        return find("<dt[^>]*>(?:<a [^>]*>)?([^<]*)", String.join("", lists));
+        return find("<dt[^>]*>\\s*(?:<a [^>]*>)?([^<]*)", String.join("", lists));
     }
 
     List<String> inTable() {
