@@ -3,7 +3,7 @@
 @param ClassPage page
 !{var shared = page.report().shared(); var others = page.report().otherChecks();}
 
-<section class="card stack" aria-labelledby="shared" id="comments" data-lab="${page.report().setting().lab().id()}" data-cohort="${String.join(" ", page.report().cohort())}">
+<section class="card stack" aria-labelledby="shared" id="comments" data-lab="${page.report().setting().lab().id()}">
 <h2 id="shared">Shared mistakes</h2>
 @if(shared.isEmpty())
 <p class="soft">None: no submission shares the mistake that another report shows first.</p>

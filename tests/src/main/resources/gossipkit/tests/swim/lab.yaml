@@ -2144,6 +2144,12 @@ page:
         - Can a repeated suspicion, or another failed probe, start the suspect's time anew?
         - A claim that equals the one in your view does not supersede it, and so changes nothing.
         - Start a timer only when a SUSPECT claim wins. Leave it alone when you hear that claim again.
+    dead_transition.who-dies-here-is-not-pinged:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - Your class has made this member DEAD. Why does it still get a Ping?
+        - Look for a list of targets that only a claim from outside renews.
+        - Build the DEAD claim, and let it take the same path as a claim that you hear.
     dead_transition.a-death-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -2203,10 +2209,10 @@ page:
         - Draw from the given random for each announcement.
         - Shuffle the candidates with Collections.shuffle(list, new Random(random.nextLong())) before you take the first
           ones.
-    metadata_propagation.new-metadata-ends-no-wait:
+    metadata_propagation.new-metadata-ends-no-ping:
       says: updateMetadata stores the pair, raises your incarnation
       hints:
-        - A probe, a relayed Ping and a suspicion are open during updateMetadata. Does each still end as usual?
+        - A probe and a relayed Ping are open during updateMetadata. Does each still end as usual?
         - They belong to other members, and do not depend on your own incarnation.
         - In updateMetadata, change only your own entry and its place in the queue.
     metadata_propagation.new-metadata-is-passed-on:
@@ -2236,6 +2242,12 @@ page:
         - Is your own entry LEFT at a higher incarnation, and who gets a Gossip with it?
         - "The same way means: to config.fanout() random others that are ALIVE or SUSPECT, or to all if there are
           fewer."
+        - Store your LEFT claim first, and then call the method with which updateMetadata announces its claim.
+    leave.leaving-is-announced-to-random-members:
+      says: to fanout random active others ... sends that claim in the same way
+      hints:
+        - Can each active member get the Gossip of leave, or do you always tell the same few?
+        - Draw from the given random, as in updateMetadata.
         - Store your LEFT claim first, and then call the method with which updateMetadata announces its claim.
     leave.after-leaving-ticks-do-nothing:
       says: Afterwards, ticks do nothing

@@ -9,15 +9,18 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.cohort.Entry;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -171,7 +174,7 @@ class PageClausesTest {
 
         assertThat(TextReport.of(report, Paint.PLAIN, "swim", 0).replaceAll("\\s+", " "))
                 .contains("forwards its Ack", "tick()", "It needs ticks during a wait")
-                .doesNotContain("node5", "web-", "db@");
+                .doesNotContain("node5", "web-", "db-");
     }
 
     @Test
@@ -193,6 +196,23 @@ class PageClausesTest {
                         nextTarget().ifPresent("""));
 
         assertThat(Result.of(report)).isEqualTo("passed: 100.0 of 100");
+    }
+
+    @Test
+    void aTaskNeedsNoDeathThatACourseHasDropped() throws Ungradable {
+        GradeReport report = grade(SuiteSettings.outcomesOnly(), List.of(TO_DEATH, "later -> {}"));
+
+        assertThat(report.items().subList(7, 10)).allMatch(ItemReport::isFull);
+    }
+
+    @Test
+    void aCohortNamesNoMistakeAfterADetailedRule() throws Ungradable {
+        GradeReport report = grade(SuiteSettings.outcomesOnly(), List.of(TO_DEATH, "later -> {}"));
+
+        assertThat(Entry.of("ada", "ada", report, Optional.empty(), OptionalLong.empty())
+                        .mistakes())
+                .contains("dead_transition.a-suspicion-that-runs-out-is-death")
+                .noneMatch(key -> key.matches("[A-Z]\\d.*"));
     }
 
     @Test

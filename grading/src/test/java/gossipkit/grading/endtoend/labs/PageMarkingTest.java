@@ -150,8 +150,8 @@ class PageMarkingTest {
     void aFailureQuotesThePageAndCostsOneShare() throws Ungradable {
         GradeReport report = grade(BY_PAGE, subjects.find("mutant:keeps-probing-after-leave"));
 
-        // The task has 5 points, and four properties share three quarters of them.
-        assertThat(report.score()).hasToString("99.1");
+        // The task has 5 points, and five properties share three quarters of them.
+        assertThat(report.score()).hasToString("99.3");
         assertThat(TextReport.of(report, Paint.PLAIN, "swim", 3))
                 .contains("the page  Afterwards, ticks do nothing", "node1 with scripted peers", "hint 3")
                 .doesNotContainPattern("rule [A-Z]\\d");

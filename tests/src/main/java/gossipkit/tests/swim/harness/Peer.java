@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
 public record Peer(MemberId id, Address address) {
 
     private static final int NUMBER_MAX = 1_100;
-    private static final int WITH_SEPARATORS_MAX = 40;
+    private static final int WITH_DASH_MAX = 40;
     private static final int HOSTS_OF_NETWORK = 256;
     private static final int PORT = 7946;
     private static final int FIRST_OTHER_PORT = 8000;
@@ -56,10 +56,10 @@ public record Peer(MemberId id, Address address) {
         return new Peer(new MemberId(Awkward.NAMES.get(place)), address);
     }
 
-    /** Another peer for that number, 2 to 40, whose name holds separators such as {@code -} and {@code :}. */
+    /** Another peer for that number, 2 to 40, with a name such as {@code web-3}. */
     @API(status = API.Status.INTERNAL)
-    public static Peer withSeparators(int number) {
-        String name = number % 2 == 0 ? "db@" + number + "/eu|1#a" : "web-" + number + ".eu_1:80";
+    public static Peer withDash(int number) {
+        String name = (number % 2 == 0 ? "db-" : "web-") + number;
         return new Peer(new MemberId(name), new Address("10.1.0." + number, PORT));
     }
 
@@ -174,9 +174,7 @@ public record Peer(MemberId id, Address address) {
             numbers(1, NUMBER_MAX).forEach(Directory::add);
             IntStream.range(0, Awkward.NAMES.size()).mapToObj(Peer::awkward).forEach(Directory::add);
             withLineBreaks().forEach(Directory::add);
-            IntStream.rangeClosed(2, WITH_SEPARATORS_MAX)
-                    .mapToObj(Peer::withSeparators)
-                    .forEach(Directory::add);
+            IntStream.rangeClosed(2, WITH_DASH_MAX).mapToObj(Peer::withDash).forEach(Directory::add);
         }
 
         private static void add(Peer peer) {

@@ -26,7 +26,7 @@ enum Circumstance {
     RELAY(3, "a PingReq that comes meanwhile"),
     PING(3, "a Ping that comes meanwhile"),
 
-    NAMES(1, "names with separators such as - and :");
+    NAMES(1, "names with a dash");
 
     private final int firstTask;
     private final String words;

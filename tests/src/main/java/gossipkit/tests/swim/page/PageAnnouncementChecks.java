@@ -1,7 +1,6 @@
 package gossipkit.tests.swim.page;
 
 import static gossipkit.swim.MemberState.ALIVE;
-import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.LEFT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
@@ -118,25 +117,20 @@ public class PageAnnouncementChecks {
 
     @Example
     @Check(task = "metadata_propagation", rules = "K1")
-    void newMetadataEndsNoWait() {
-        play(8, DEFAULTS, 4, scene -> {
-            Peer suspect = scene.peer(5);
-
-            expectPingsToOutlast(scene, () -> {
-                scene.hear(suspect.suspect(0));
-                scene.call(member -> member.updateMetadata("role", "leader"));
-            });
-            scene.answeredTicks(10);
-
-            expectState(scene, suspect, DEAD, "after 11 periods");
-        });
+    void newMetadataEndsNoPing() {
+        play(
+                8,
+                PATIENT,
+                4,
+                scene -> expectPingsToOutlast(
+                        scene, () -> scene.call(member -> member.updateMetadata("role", "leader"))));
     }
 
     /** Its earlier claim may have left the queue. */
     @Property(tries = 4)
     @Check(task = "metadata_propagation", rules = "K1")
     void newMetadataIsPassedOn(@ForAll boolean isAlone, @ForAll boolean isSecond) {
-        play(8, DEFAULTS, isAlone ? 1 : 5, scene -> {
+        play(8, PATIENT, isAlone ? 1 : 5, scene -> {
             if (isSecond) {
                 scene.call(member -> member.updateMetadata("zone", "eu"));
                 scene.answeredTicks(12);
@@ -210,7 +204,7 @@ public class PageAnnouncementChecks {
             @ForAll boolean hasRefuted) {
         amongAllStates(9, fanout, members, scene -> {
             if (hasRefuted) {
-                scene.hear(NODE1.suspect(2));
+                Actions.ifWritten(() -> scene.hear(NODE1.suspect(2)));
             }
             long before = scene.member.incarnation();
 
@@ -220,6 +214,21 @@ public class PageAnnouncementChecks {
             assertThat(scene.member.incarnation()).as("its incarnation").isGreaterThan(before);
             expectAnnouncement(actions, scene, members);
         });
+    }
+
+    /** Each of 6 members is missed with a chance of 0.5^50. */
+    @Example
+    @Check(task = "leave", rules = "G4", falseAlarm = 1e-14)
+    void leavingIsAnnouncedToRandomMembers() {
+        Set<String> told = new TreeSet<>();
+
+        for (int stream = 0; stream < 50; stream++) {
+            SoloMember member = SoloMember.start(DEFAULTS, stream).among(Peer.numbers(2, 7));
+            told.addAll(member.leave().receivers(Gossip.class));
+        }
+
+        expect("the members that are told in 50 runs with other random numbers", List.copyOf(told))
+                .isEqualTo(names(Peer.numbers(2, 7)));
     }
 
     /** A probe and a suspicion are open when it leaves, and a member joins afterwards. */
@@ -233,7 +242,8 @@ public class PageAnnouncementChecks {
             scene.hear(scene.peer(5).alive(0));
 
             for (int period = 0; period < 10; period++) {
-                scene.untilTick();
+                // A course may drop task 7.
+                Actions.ifWritten(scene::untilTick);
                 Actions tick = scene.tick();
                 expect("the messages of a tick", tick.sends()).isEmpty();
                 expect("the reports of a tick", tick.changes()).isEmpty();

@@ -44,35 +44,41 @@ import org.apiguardian.api.API;
 @Checks(value = "dead_transition", builtIn = true)
 public class PageDeathChecks {
 
-    /** The two members that have gone do not count towards n. */
+    /** The two members that have gone do not count towards n. An Ack that comes too late is no refutation. */
     @Property(tries = 40)
     @Check(rules = "T2")
     void aSuspectDiesOnTime(
-            @ForAll @IntRange(min = 3, max = 17) int members, @ForAll @IntRange(min = 1, max = 6) int multiplier) {
+            @ForAll @IntRange(min = 3, max = 17) int members,
+            @ForAll @IntRange(min = 1, max = 6) int multiplier,
+            @ForAll boolean ackComesLate) {
         GossipConfig config = DEFAULTS.withProbeTimeout(Duration.ofMillis(300)).withSuspicionMultiplier(multiplier);
         play(7, config, members, scene -> {
             scene.hear(scene.peer(20).dead(0), scene.peer(21).left(0));
-            Peer suspect = pingIn(scene.nextTick()).target();
+            Pinged ping = pingIn(scene.nextTick());
 
             scene.answeredTick();
+            if (ackComesLate) {
+                scene.receive(ping.target(), ping.ack());
+            }
 
-            expectDeath(scene, suspect.dead(0), scene.member.now(), members);
+            expectDeath(scene, ping.target().dead(0), scene.member.now(), members);
         });
     }
 
-    /** node3 may have refuted a suspicion before. */
+    /** node3 may have refuted a suspicion before, and node2 may be a suspect for a moment, which counts towards n. */
     @Property(tries = 56)
     @Check(rules = "T2")
     void aSuspicionThatYouHearOfEndsToo(
             @ForAll @IntRange(min = 3, max = 9) int members,
             @ForAll MemberState stateBefore,
-            @ForAll boolean wasSuspect) {
+            @ForAll boolean amongSuspects) {
         play(7, DEFAULTS, members, scene -> {
-            scene.hear(scene.node3.claim(wasSuspect ? SUSPECT : ALIVE, 0));
+            scene.hear(Peer.claims(scene.peers(2, 3), amongSuspects ? SUSPECT : ALIVE, 0));
             scene.hear(scene.node3.claim(stateBefore, 1));
             scene.pass(DEFAULTS.probeTimeout());
 
             scene.hear(scene.node3.suspect(2));
+            scene.hear(scene.node2.alive(1));
 
             expectDeath(scene, scene.node3.dead(2), scene.member.now(), members);
         });
@@ -136,6 +142,21 @@ public class PageDeathChecks {
             expectInView(scene, claim);
             expect("the reports after the first suspicion's time", actions.changes())
                     .isEmpty();
+        });
+    }
+
+    @Example
+    @Check(rules = "P1")
+    void whoDiesHereIsNotPinged() {
+        play(7, DEFAULTS, 4, scene -> {
+            scene.hear(scene.node3.suspect(0));
+            scene.answeredTicks(10);
+            expectState(scene, scene.node3, DEAD, "after 10 ticks");
+
+            for (int period = 0; period < 4; period++) {
+                expect("the receivers of a Ping", scene.answeredTick().receivers(Ping.class))
+                        .doesNotContain(scene.node3.toString());
+            }
         });
     }
 

@@ -16,6 +16,7 @@ import static gossipkit.tests.swim.page.Steps.pingIn;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
@@ -142,10 +143,13 @@ public class PagePingChecks {
         });
     }
 
-    /** The message makes node4 a suspect, and brings a newer claim about node3. */
+    /** The message makes node4 a suspect, and brings a newer claim about node3. Other Acks may wait for task 4. */
     @Property(tries = 9)
     @Check(task = "ping_ack", rules = "M1")
     void aMessageIsBothMergedAndAnswered(@ForAll Kind message) {
+        if (message == Kind.ACK || message == Kind.ACK_OF_A_PROBE) {
+            return;
+        }
         play(3, PATIENT, 4, scene -> {
             Actions answer = message.send(scene, scene.node2, scene.node4.suspect(0), scene.node3.alive(1))
                     .answer();
@@ -169,8 +173,8 @@ public class PagePingChecks {
 
             Actions asked = scene.receive(requester, requester.pingReq(seq, target));
             expect("the receivers of a Ping", asked.receivers(Ping.class)).isEqualTo(names(List.of(target)));
-            Actions early = asked.and(
-                    scene.receive(scene.node4, scene.node4.ack(pingIn(asked).seq())));
+            Ack wrong = scene.node4.ack(pingIn(asked).seq());
+            Actions early = asked.and(Actions.ifWritten(() -> scene.receive(scene.node4, wrong)));
             expect("the Acks to " + requester + " before " + target + " has answered", acksTo(requester, early))
                     .isEmpty();
             scene.pass(DEFAULTS.probeTimeout().minus(MOMENT));

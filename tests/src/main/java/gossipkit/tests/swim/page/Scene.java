@@ -42,7 +42,7 @@ final class Scene {
     final Peer node3;
     final Peer node4;
 
-    private final boolean hasOddNames;
+    private final boolean hasDashes;
     private final Company company = new Company(this);
     private final Deque<SlowAck> slowAcks = new ArrayDeque<>();
     private final List<GossipAction> ofStep = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Scene {
     /** A timer that stops at the TODO of a later task does nothing. */
     Scene(int task, GossipConfig config, int members, Set<Circumstance> circumstances) {
         this.circumstances = circumstances;
-        this.hasOddNames = has(NAMES);
+        this.hasDashes = has(NAMES);
         this.node2 = peer(2);
         this.node3 = peer(3);
         this.node4 = peer(4);
@@ -83,7 +83,7 @@ final class Scene {
     }
 
     Peer peer(int number) {
-        return hasOddNames ? Peer.withSeparators(number) : Peer.number(number);
+        return hasDashes ? Peer.withDash(number) : Peer.number(number);
     }
 
     List<Peer> peers(int first, int last) {

@@ -115,7 +115,8 @@ final class ClassMarkdown {
     private void writeExample(RuleStanding standing) {
         Example example = standing.example();
         line("");
-        line("### " + standing.rule() + ": " + code(example.check()));
+        boolean isNamedAfterCheck = standing.rule().id().equals(example.check());
+        line("### " + (isNamedAfterCheck ? "" : standing.rule() + ": ") + code(example.check()));
         line("");
         line(fenced(example.message()
                 + example.diagram().map(diagram -> "\n\n" + diagram).orElse("")));

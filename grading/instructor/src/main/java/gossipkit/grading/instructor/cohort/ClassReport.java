@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cohort;
 
-import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.Gradebook;
@@ -37,7 +36,6 @@ import java.util.stream.Stream;
  * @param withoutMutants why they were compared with none, if so
  * @param similarity the sources that are alike
  * @param rows all submissions, sorted by name
- * @param cohort hashes by which a browser knows this cohort again, also after some have handed in anew
  */
 public record ClassReport(
         Setting setting,
@@ -54,10 +52,7 @@ public record ClassReport(
         List<MutantStanding> mutants,
         Optional<String> withoutMutants,
         SourceSimilarity similarity,
-        List<Row> rows,
-        List<String> cohort) {
-
-    private static final int HASH_CHARS = 8;
+        List<Row> rows) {
 
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
     private static final Comparator<Entry> SECRET_ORDER = Comparator.comparing(
@@ -138,19 +133,7 @@ public record ClassReport(
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),
                 SourceSimilarity.of(entries, gathering.known()),
-                rows,
-                cohort(named));
-    }
-
-    /** A hash covers a name and its author's own code, so that nobody can look up a name on an anonymous page. */
-    private static List<String> cohort(List<Entry> named) {
-        return named.stream()
-                .filter(entry -> !entry.isStarter())
-                .flatMap(entry -> entry.sources().stream()
-                        .map(sources -> new Sha256().addPart(entry.name()).add(sources.hash())))
-                .map(hash -> hash.hex().substring(0, HASH_CHARS))
-                .sorted()
-                .toList();
+                rows);
     }
 
     private static List<Gradebook.Problem> attention(List<Entry> entries, List<Gradebook.Problem> problems) {

@@ -59,8 +59,9 @@ public record SharedMistake(String id, String check, String message, List<String
 
     /** The clause, or else the wrong answer and how the check ended; then the check, since a comment may be for all who fail it. */
     static Stream<String> keysOf(CheckReport failure) {
-        Optional<String> clause =
-                failure.message().flatMap(message -> message.failure().clause());
+        Optional<String> clause = failure.message()
+                .filter(message -> message.quote().isEmpty())
+                .flatMap(message -> message.failure().clause());
         Optional<String> answer =
                 answerOf(failure).filter(any -> clause.isEmpty()).map(failure.id()::concat);
         return Stream.concat(

@@ -170,15 +170,17 @@ class ClassPageTest {
     }
 
     @Test
-    void aSavedDraftGivesWayToWhatTheBatchHasRead() throws IOException {
+    void aDraftOutlastsABatchThatReadsAnEarlierFile() throws IOException {
         browser.open(page("edited", pair("ada", "bob")));
         browser.unfold();
-        field("leave.check").sendKeys("With a tpyo");
-        assertThat(saved()).hasSize(1);
+        field("leave.check").sendKeys("First");
+        Map<String, String> firstFile = saved();
+        field("leave.check").sendKeys(" and second");
+        saved();
 
-        browser.open(page("edited", pair("ada", "bob").commented(Map.of("leave.check", "Without a typo"))));
+        browser.open(page("edited", pair("ada", "bob").commented(firstFile)));
 
-        assertThat(saved()).isEqualTo(Map.of("leave.check", "Without a typo"));
+        assertThat(saved()).isEqualTo(Map.of("leave.check", "First and second"));
     }
 
     @Test
@@ -195,20 +197,18 @@ class ClassPageTest {
     }
 
     @Test
-    void aDraftStaysWithItsCohortAndItsFolder() throws IOException {
+    void aDraftStaysWithItsFolderAndItsLabWhoeverHandsIn() throws IOException {
         browser.open(page("this-year", pair("ada", "bob").anonymous()));
         browser.unfold();
         field("leave.check").sendKeys("Say goodbye");
 
         browser.open(page("elsewhere", pair("ada", "bob").anonymous()));
         assertThat(saved()).isEmpty();
-        browser.open(page("this-year", pair("eve", "max").anonymous()));
+        Path sameFolder = page("this-year", pair("eve", "max").anonymous());
+        String text = Files.readString(sameFolder);
+        browser.open(Files.writeString(sameFolder, text.replace("data-lab=\"swim\"", "data-lab=\"rumour\"")));
         assertThat(saved()).isEmpty();
-        Path sameCohort = page("this-year", pair("ada", "bob").anonymous());
-        String text = Files.readString(sameCohort);
-        browser.open(Files.writeString(sameCohort, text.replace("data-lab=\"swim\"", "data-lab=\"rumour\"")));
-        assertThat(saved()).isEmpty();
-        browser.open(Files.writeString(sameCohort, text));
+        browser.open(Files.writeString(sameFolder, text));
         assertThat(saved()).containsOnlyKeys("leave.check");
     }
 
