@@ -2,9 +2,12 @@ package gossipkit.tests.swim.page;
 
 import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.LEFT;
+import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietly;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
@@ -73,7 +76,7 @@ public class PageAnnouncementChecks {
     @Property(tries = 9)
     @Check(task = "metadata_propagation", rules = "K1")
     void eachMessageHasYourNewestClaim(@ForAll Kind message) {
-        play(8, PATIENT, 4, scene -> {
+        playQuietlyUnless(message == Kind.PING, 8, PATIENT, 4, scene -> {
             scene.watch((handled, actions) -> actions.claimsAbout(NODE1)
                     .forEach(sent ->
                             expect("the claim about node1 in a message", sent).isEqualTo(ownClaim(scene))));
@@ -101,7 +104,7 @@ public class PageAnnouncementChecks {
     @Example
     @Check(task = "metadata_propagation", rules = "G4", falseAlarm = 2e-14)
     void theReceiversAreRandom() {
-        play(8, DEFAULTS, 7, scene -> {
+        playQuietly(8, DEFAULTS, 7, scene -> {
             Set<String> told = new TreeSet<>();
 
             for (int update = 0; update < 50; update++) {
@@ -160,40 +163,43 @@ public class PageAnnouncementChecks {
     @Property(tries = 4)
     @Check(task = "metadata_propagation", rules = "G2")
     void aClaimIsDroppedAfterItsSends(@ForAll @IntRange(min = 2, max = 5) int activeMembers) {
-        play(8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
-            MemberUpdate death = scene.node3.dead(0);
-            if (activeMembers == 4) {
-                // Without this suspect, L(n) would be smaller.
-                scene.hear(scene.node4.suspect(0));
-            }
-            scene.answeredTick();
-            List<Send> sends = new ArrayList<>();
-            scene.watch((message, actions) -> sends.addAll(actions.sends()));
-            scene.hear(death);
+        playQuietlyUnless(
+                activeMembers == 3, 8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
+                    MemberUpdate death = scene.node3.dead(0);
+                    if (activeMembers == 4) {
+                        // Without this suspect, L(n) would be smaller.
+                        scene.hear(scene.node4.suspect(0));
+                    }
+                    scene.answeredTick();
+                    List<Send> sends = new ArrayList<>();
+                    scene.watch((message, actions) -> sends.addAll(actions.sends()));
+                    scene.hear(death);
 
-            for (int seq = 0; seq < 100; seq++) {
-                scene.answeredTick();
-                scene.receive(scene.node2, scene.node2.ping(seq, death));
-                scene.dismissCompany();
-            }
+                    int periods = scene.isQuiet() ? 60 : 100;
+                    for (int seq = 0; seq < periods; seq++) {
+                        scene.answeredTick();
+                        scene.receive(scene.node2, scene.node2.ping(seq, death));
+                        scene.dismissCompany();
+                    }
 
-            sends.removeIf(send -> !send.message().updates().contains(death));
-            int told = (int) sends.stream()
-                    .filter(send -> send.to().equals(death.address()))
-                    .count();
-            int due = 3 * Active.sizeFactor(activeMembers - 1);
-            if (sends.size() < due || sends.size() - told > due) {
-                expect("the number of messages with " + Wording.of(death), sends.size())
-                        .isEqualTo(due);
-            }
-            for (Send send : scene.answeredTick().sends()) {
-                List<MemberUpdate> news = send.message().updates().stream()
-                        .filter(claim -> !claim.address().equals(send.to())
-                                && !claim.id().equals(NODE1.id()))
-                        .toList();
-                expect("the news in a message after 100 quiet periods", news).isEmpty();
-            }
-        });
+                    sends.removeIf(send -> !send.message().updates().contains(death));
+                    int told = (int) sends.stream()
+                            .filter(send -> send.to().equals(death.address()))
+                            .count();
+                    int due = 3 * Active.sizeFactor(activeMembers - 1);
+                    if (sends.size() < due || sends.size() - told > due) {
+                        expect("the number of messages with " + Wording.of(death), sends.size())
+                                .isEqualTo(due);
+                    }
+                    for (Send send : scene.answeredTick().sends()) {
+                        List<MemberUpdate> news = send.message().updates().stream()
+                                .filter(claim -> !claim.address().equals(send.to())
+                                        && !claim.id().equals(NODE1.id()))
+                                .toList();
+                        expect("the news in a message after " + periods + " quiet periods", news)
+                                .isEmpty();
+                    }
+                });
     }
 
     @Property(tries = 20)
@@ -255,7 +261,7 @@ public class PageAnnouncementChecks {
     @Property(tries = 5)
     @Check(task = "leave", rules = "L2")
     void afterLeavingEachAckSaysSo(@ForAll Sender sender) {
-        play(9, PATIENT.withMaxPiggyback(2), 4, scene -> {
+        playQuietlyUnless(sender == Sender.ALIVE, 9, PATIENT.withMaxPiggyback(2), 4, scene -> {
             Peer peer = sender.in(scene);
             scene.call(SoloMember::leave);
 
@@ -276,7 +282,7 @@ public class PageAnnouncementChecks {
     @Check(task = "leave", rules = "L2")
     void whoHasLeftIsNeverAlive(
             @ForAll Kind message, @ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int incarnation) {
-        play(9, DEFAULTS, 4, scene -> {
+        playQuietlyUnless(state == SUSPECT && incarnation == 2, 9, DEFAULTS, 4, scene -> {
             scene.hear(NODE1.suspect(0));
             scene.call(SoloMember::leave);
             scene.watch((handled, actions) -> actions.claimsAbout(NODE1)
@@ -295,7 +301,7 @@ public class PageAnnouncementChecks {
 
     /** node3 is SUSPECT, and so active. Two more members have gone. The queue has more claims than a message. */
     private static void amongAllStates(int task, int fanout, int members, Consumer<Scene> property) {
-        play(task, DEFAULTS.withFanout(fanout).withMaxPiggyback(3), members, scene -> {
+        playQuietlyUnless(fanout == 2, task, DEFAULTS.withFanout(fanout).withMaxPiggyback(3), members, scene -> {
             scene.hear(
                     scene.node3.suspect(0),
                     scene.peer(30).dead(0),

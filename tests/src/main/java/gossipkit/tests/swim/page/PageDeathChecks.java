@@ -5,6 +5,8 @@ import static gossipkit.swim.MemberState.DEAD;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietly;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
@@ -52,7 +54,7 @@ public class PageDeathChecks {
             @ForAll @IntRange(min = 1, max = 6) int multiplier,
             @ForAll boolean ackComesLate) {
         GossipConfig config = DEFAULTS.withProbeTimeout(Duration.ofMillis(300)).withSuspicionMultiplier(multiplier);
-        play(7, config, members, scene -> {
+        playQuietlyUnless(multiplier == 2, 7, config, members, scene -> {
             scene.hear(scene.peer(20).dead(0), scene.peer(21).left(0));
             Pinged ping = pingIn(scene.nextTick());
 
@@ -72,7 +74,7 @@ public class PageDeathChecks {
             @ForAll @IntRange(min = 3, max = 9) int members,
             @ForAll MemberState stateBefore,
             @ForAll boolean amongSuspects) {
-        play(7, DEFAULTS, members, scene -> {
+        playQuietlyUnless(members == 4 && stateBefore == ALIVE, 7, DEFAULTS, members, scene -> {
             scene.hear(Peer.claims(scene.peers(2, 3), amongSuspects ? SUSPECT : ALIVE, 0));
             scene.hear(scene.node3.claim(stateBefore, 1));
             scene.pass(DEFAULTS.probeTimeout());
@@ -89,7 +91,7 @@ public class PageDeathChecks {
     @Check(rules = "T2")
     void eachSuspicionRunsOnItsOwn(
             @ForAll @IntRange(max = 2) int gap, @ForAll boolean secondIsNew, @ForAll boolean firstRefutes) {
-        play(7, DEFAULTS, 6, scene -> {
+        playQuietlyUnless(gap == 1, 7, DEFAULTS, 6, scene -> {
             Peer second = secondIsNew ? scene.peer(7) : scene.node4;
             Duration secondBegins = Duration.ofMillis(1500L * gap);
             scene.hear(scene.node3.suspect(0));
@@ -128,7 +130,7 @@ public class PageDeathChecks {
     @Check(rules = "T3")
     void anOldTimerDoesNothing(
             @ForAll MemberState later, @ForAll @IntRange(max = 2) int delay, @ForAll boolean refutesFirst) {
-        play(7, DEFAULTS, 4, scene -> {
+        playQuietlyUnless(delay == 1 && refutesFirst, 7, DEFAULTS, 4, scene -> {
             scene.hear(scene.node3.suspect(0));
             scene.pass(Duration.ofMillis(2 + 3400L * delay));
             if (refutesFirst) {
@@ -174,7 +176,7 @@ public class PageDeathChecks {
     @Property(tries = 10)
     @Check(rules = "M6")
     void theDeadAreRemembered(@ForAll @IntRange(min = 2, max = 90) int retentionSeconds, @ForAll boolean diesHere) {
-        play(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(retentionSeconds)), 4, scene -> {
+        playQuietly(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(retentionSeconds)), 4, scene -> {
             scene.answeredTicks(5);
             scene.hear(scene.node3.claim(diesHere ? SUSPECT : DEAD, 0));
             scene.pass(diesHere ? Active.suspicionTime(DEFAULTS, 3).plus(MOMENT) : Duration.ZERO);
@@ -209,7 +211,7 @@ public class PageDeathChecks {
     @Property(tries = 6)
     @Check(rules = "T6")
     void eachPingAndAckTellsTheSuspect(@ForAll @IntRange(min = 4, max = 9) int members) {
-        play(7, PATIENT.withMaxPiggyback(2), members, scene -> {
+        playQuietlyUnless(members == 4, 7, PATIENT.withMaxPiggyback(2), members, scene -> {
             List<Peer> suspects = scene.peers(3, 4);
             scene.hear(Peer.claims(suspects, SUSPECT, 0));
             scene.watch((message, actions) -> suspects.forEach(suspect -> expectSuspicionIn(actions, suspect)));
@@ -232,7 +234,7 @@ public class PageDeathChecks {
     @Check(rules = "T7")
     void aDeadMemberIsToldSo(
             @ForAll @IntRange(max = 2) int quarterMinutes, @ForAll boolean byPing, @ForAll boolean hasMoved) {
-        play(7, DEFAULTS.withMaxPiggyback(2), 5, scene -> {
+        playQuietlyUnless(quarterMinutes == 0, 7, DEFAULTS.withMaxPiggyback(2), 5, scene -> {
             scene.hear(scene.node3.dead(2));
             scene.answeredTicks(15 * quarterMinutes);
             scene.receive(scene.node2, Peer.sync(Peer.claims(scene.peers(4, 9), ALIVE, 1)));

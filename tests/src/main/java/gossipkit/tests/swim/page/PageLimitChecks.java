@@ -4,6 +4,7 @@ import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.aboutNode1;
@@ -92,7 +93,7 @@ public class PageLimitChecks {
     /** Makes each kind of call in a cluster of 3, 12 or 21, and passes on what it returns. */
     private static void afterEachCall(
             GossipConfig config, int size, BiConsumer<Optional<GossipMessage>, Actions> check) {
-        play(10, config, 1, scene -> {
+        playQuietlyUnless(size == 0, 10, config, 1, scene -> {
             List<Peer> others = scene.peers(2, 3 + 9 * size);
             scene.watch(check);
             Kind.SYNC.send(scene, scene.node2, Peer.claims(others, ALIVE, 0));

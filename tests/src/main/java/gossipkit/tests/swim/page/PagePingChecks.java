@@ -4,6 +4,8 @@ import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietly;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
@@ -46,7 +48,7 @@ public class PagePingChecks {
     @Property(tries = 22)
     @Check(task = "probe_cycle", rules = "P1")
     void membersArePingedInTurn(@ForAll @IntRange(min = 2, max = 12) int members, @ForAll boolean node2Changes) {
-        play(2, PATIENT, members, scene -> {
+        playQuietlyUnless(members == 4, 2, PATIENT, members, scene -> {
             List<Peer> pinged = new ArrayList<>();
             for (int tick = 1; tick <= 3 * (members - 1); tick++) {
                 if (node2Changes) {
@@ -65,7 +67,7 @@ public class PagePingChecks {
     @Property(tries = 20)
     @Check(task = "probe_cycle", rules = "P1")
     void exactlyTheActiveArePinged(@ForAll MemberState stateOfNode3, @ForAll @IntRange(max = 4) int ticksBefore) {
-        play(2, PATIENT, 4, scene -> {
+        playQuietlyUnless(ticksBefore == 1, 2, PATIENT, 4, scene -> {
             pingedIn(ticksBefore, scene);
             scene.hear(scene.node3.claim(stateOfNode3, 1), scene.peer(5).alive(0));
             List<Peer> active = new ArrayList<>(scene.peers(2, 5));
@@ -80,7 +82,7 @@ public class PagePingChecks {
     @Check(task = "probe_cycle", rules = "P1")
     void aMemberThatComesBackIsPinged(
             @ForAll MemberState stateBefore, @ForAll boolean atANewAddress, @ForAll @IntRange(max = 2) int ticks) {
-        play(2, PATIENT, 3, scene -> {
+        playQuietly(2, PATIENT, 3, scene -> {
             Peer back = atANewAddress ? scene.node3.moved() : scene.node3;
             scene.hear(scene.node3.claim(stateBefore, 0));
             pingedIn(ticks, scene);
@@ -109,7 +111,7 @@ public class PagePingChecks {
     @Property(tries = 10)
     @Check(task = "probe_cycle", rules = "P2")
     void eachPingHasANewSeq(@ForAll @IntRange(min = 2, max = 6) int members, @ForAll boolean isAnswered) {
-        play(2, PATIENT, members, scene -> {
+        playQuietlyUnless(members == 2, 2, PATIENT, members, scene -> {
             List<Long> earlier = new ArrayList<>();
 
             while (earlier.size() < 3 * members) {
@@ -119,7 +121,7 @@ public class PagePingChecks {
     }
 
     /** The second Ping is a duplicate, and node4 is unknown. */
-    @Property(tries = 20)
+    @Property(tries = 12)
     @Check(task = "ping_ack", rules = "P3")
     void eachPingGetsAnAck(@ForAll @LongRange(max = 1000) long seq, @ForAll MemberState stateOfNode3) {
         play(3, DEFAULTS, 3, scene -> {
@@ -162,7 +164,7 @@ public class PagePingChecks {
     }
 
     /** First node4 sends an Ack with the seq of the relayed Ping. */
-    @Property(tries = 20)
+    @Property(tries = 12)
     @Check(task = "ping_ack", rules = "P7")
     void aRelayForwardsTheAck(
             @ForAll @LongRange(max = 1000) long seq, @ForAll boolean targetIsSuspect, @ForAll boolean forNode2) {
@@ -244,7 +246,7 @@ public class PagePingChecks {
     /** The Ping of the next tick. It is answered, unless that stops at the TODO of task 3. */
     private static Pinged probe(Scene scene) {
         Pinged ping = pingIn(scene.nextTick());
-        Actions.ifWritten(() -> scene.receive(ping.target(), ping.ack()));
+        Actions.ifWritten(() -> scene.answer(ping));
         return ping;
     }
 

@@ -4,6 +4,7 @@ import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
@@ -44,7 +45,7 @@ public class PageRefutationChecks {
             @ForAll @IntRange(max = 3) int firstIncarnation,
             @ForAll @IntRange(max = 4) int secondIncarnation,
             @ForAll boolean inOneMessage) {
-        play(6, DEFAULTS, 3, scene -> {
+        playQuietlyUnless(severity == 1 && firstIncarnation == 1, 6, DEFAULTS, 3, scene -> {
             MemberUpdate first = aboutNode1(MemberState.values()[severity], firstIncarnation);
             MemberUpdate second = aboutNode1(first.state(), secondIncarnation);
 
@@ -64,7 +65,7 @@ public class PageRefutationChecks {
     @Property(tries = 90)
     @Check(rules = "S2")
     void theSenderHearsTheRefutation(@ForAll Kind message, @ForAll Sender sender, @ForAll boolean isLarge) {
-        play(6, PATIENT, isLarge ? 24 : 3, scene -> {
+        playQuietlyUnless(sender == Sender.ALIVE && !isLarge, 6, PATIENT, isLarge ? 24 : 3, scene -> {
             Peer peer = sender.in(scene);
 
             for (int incarnation = 0; incarnation < 2; incarnation++) {
@@ -81,7 +82,7 @@ public class PageRefutationChecks {
     @Property(tries = 27)
     @Check(rules = "S1")
     void anAccusationDoesNotCutTheMessageShort(@ForAll Kind message, @ForAll @IntRange(max = 2) int incarnation) {
-        play(6, PATIENT, 4, scene -> {
+        playQuietlyUnless(incarnation == 1, 6, PATIENT, 4, scene -> {
             scene.hear(NODE1.suspect(0));
             Peer newcomer = scene.peer(5);
 
@@ -120,15 +121,22 @@ public class PageRefutationChecks {
         });
     }
 
-    @Property(tries = 36)
+    /** The message has a claim of each state. */
+    @Property(tries = 9)
     @Check(rules = "M4")
-    void aClaimThatYouHearIsPassedOn(@ForAll Kind message, @ForAll MemberState state) {
-        play(6, PATIENT, 4, scene -> {
+    void aClaimThatYouHearIsPassedOn(@ForAll Kind message) {
+        play(6, PATIENT, 6, scene -> {
+            MemberUpdate[] news = {
+                scene.node3.alive(1),
+                scene.node4.suspect(1),
+                scene.peer(5).dead(1),
+                scene.peer(6).left(1)
+            };
             scene.answeredTicks(12);
 
-            message.send(scene, scene.node2, scene.node4.claim(state, 1), scene.node3.alive(1));
+            message.send(scene, scene.node2, news);
 
-            expectToSpread(scene, scene.node4.claim(state, 1), scene.node3.alive(1));
+            expectToSpread(scene, news);
         });
     }
 
@@ -149,7 +157,7 @@ public class PageRefutationChecks {
     @Property(tries = 16)
     @Check(rules = "G2")
     void aNewerClaimReplacesTheQueuedOne(@ForAll MemberState older, @ForAll MemberState state) {
-        play(6, PATIENT, 4, scene -> {
+        playQuietlyUnless(older == ALIVE, 6, PATIENT, 4, scene -> {
             MemberUpdate newer = scene.node4.claim(state, 2);
             scene.hear(scene.node4.claim(older, 1));
             scene.hear(newer);

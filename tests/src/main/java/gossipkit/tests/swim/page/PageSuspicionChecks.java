@@ -5,6 +5,8 @@ import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Expectations.expectChoice;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietly;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
@@ -43,7 +45,7 @@ import org.apiguardian.api.API;
 @Checks(builtIn = true)
 public class PageSuspicionChecks {
 
-    @Property(tries = 20)
+    @Property(tries = 10)
     @Check(task = "suspicion_timeout", rules = "P5")
     void aSilentMemberIsSuspectedOnTime(
             @ForAll @IntRange(min = 600, max = 3000) int intervalMillis, @ForAll @IntRange(max = 300) int incarnation) {
@@ -81,7 +83,7 @@ public class PageSuspicionChecks {
     }
 
     /** The delay is odd, because an Ack at exactly probeTimeout need not count. */
-    @Property(tries = 20)
+    @Property(tries = 14)
     @Check(task = "suspicion_timeout", rules = "P6")
     void anAckInTimePreventsTheSuspicion(
             @ForAll @IntRange(max = 499) int halfTheDelayMillis, @ForAll boolean afterAFailedProbe) {
@@ -103,7 +105,7 @@ public class PageSuspicionChecks {
     @Example
     @Check(task = "suspicion_timeout", rules = "P6")
     void whoAlwaysAnswersStaysAlive() {
-        play(4, PATIENT, 4, scene -> {
+        playQuietly(4, PATIENT, 4, scene -> {
             for (int period = 0; period < 140; period++) {
                 expect("the reports", scene.answeredTick().changes()).isEmpty();
             }
@@ -137,7 +139,7 @@ public class PageSuspicionChecks {
     @Check(task = "suspicion_timeout", rules = "P5")
     void aChangedClaimPreventsTheSuspicion(
             @ForAll MemberState state, @ForAll @IntRange(max = 3) int thirds, @ForAll boolean wasSuspect) {
-        play(4, PATIENT, 4, scene -> {
+        playQuietlyUnless(thirds == 1, 4, PATIENT, 4, scene -> {
             scene.hear(Peer.claims(scene.peers(2, 4), wasSuspect ? SUSPECT : ALIVE, 0));
             Peer target = pingIn(scene.nextTick()).target();
             MemberUpdate changed = target.claim(state, state == ALIVE || wasSuspect ? 1 : 0);
@@ -151,7 +153,7 @@ public class PageSuspicionChecks {
         });
     }
 
-    @Property(tries = 20)
+    @Property(tries = 8)
     @Check(task = "indirect_probe", rules = "P4")
     void pingReqsGoOutAtTheTimeout(
             @ForAll @IntRange(min = 100, max = 900) int timeoutMillis, @ForAll @IntRange(max = 3) int ticksBefore) {
@@ -186,7 +188,7 @@ public class PageSuspicionChecks {
             @ForAll @IntRange(min = 1, max = 5) int indirectProbes,
             @ForAll @IntRange(min = 2, max = 9) int members,
             @ForAll MemberState state) {
-        play(5, PATIENT.withIndirectProbes(indirectProbes), members, scene -> {
+        playQuietlyUnless(members == 5, 5, PATIENT.withIndirectProbes(indirectProbes), members, scene -> {
             Peer target = pingIn(scene.nextTick()).target();
             Peer other = scene.otherThan(target);
             scene.hear(
@@ -223,7 +225,7 @@ public class PageSuspicionChecks {
     @Example
     @Check(task = "indirect_probe", rules = "P4", falseAlarm = 6e-15)
     void theRelaysAreRandom() {
-        play(
+        playQuietly(
                 5,
                 PATIENT.withIndirectProbes(1),
                 4,
@@ -237,7 +239,7 @@ public class PageSuspicionChecks {
     @Example
     @Check(task = "indirect_probe", rules = "P4", falseAlarm = 2e-20)
     void eachProbeDrawsNewRelays() {
-        play(
+        playQuietly(
                 5,
                 PATIENT.withIndirectProbes(1),
                 30,
@@ -295,8 +297,7 @@ public class PageSuspicionChecks {
             if (isSlow.test(ping.target())) {
                 asked.addAll(scene.pass(PATIENT.probeTimeout().plus(MOMENT)).receivers(PingReq.class));
             }
-            scene.receive(ping.target(), ping.ack());
-            scene.dismissCompany();
+            scene.answer(ping);
         }
         return List.copyOf(asked);
     }

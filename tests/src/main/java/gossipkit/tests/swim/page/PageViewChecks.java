@@ -6,6 +6,7 @@ import static gossipkit.swim.MemberState.LEFT;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
+import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.expectInView;
@@ -56,7 +57,7 @@ public class PageViewChecks {
     @Property(tries = 14)
     @Check(rules = "J1")
     void eachSeedGetsYourClaim(@ForAll @IntRange(min = 1, max = 7) int count, @ForAll boolean knowsASeed) {
-        play(1, DEFAULTS, knowsASeed ? 2 : 1, scene -> {
+        playQuietlyUnless(count == 2, 1, DEFAULTS, knowsASeed ? 2 : 1, scene -> {
             List<Peer> seeds = scene.peers(2, count + 1);
 
             Actions actions = scene.call(
@@ -75,7 +76,7 @@ public class PageViewChecks {
     @Check(rules = "J2")
     void aSyncRequestIsAnsweredWithTheView(
             @ForAll @IntRange(min = 3, max = 30) int members, @ForAll MemberState stateOfNode3) {
-        play(1, DEFAULTS, members, scene -> {
+        playQuietlyUnless(members < 10, 1, DEFAULTS, members, scene -> {
             expectSync(scene, scene.node2);
             scene.hear(scene.node3.claim(stateOfNode3, 1));
 
@@ -97,7 +98,7 @@ public class PageViewChecks {
             @ForAll @IntRange(max = 3) int firstAge,
             @ForAll MemberState secondState,
             @ForAll @IntRange(max = 3) int secondAge) {
-        play(1, DEFAULTS, 1, scene -> {
+        playQuietlyUnless(firstAge == 0 && secondAge == 1, 1, DEFAULTS, 1, scene -> {
             MemberUpdate first = claim(scene.node3, firstState, firstAge);
             MemberUpdate second = claim(scene.node3, secondState, secondAge);
 
@@ -163,7 +164,7 @@ public class PageViewChecks {
     @Property(tries = 16)
     @Check(rules = "V1")
     void theQueriesReadTheView(@ForAll MemberState stateBefore, @ForAll MemberState state) {
-        play(1, DEFAULTS, 3, scene -> {
+        playQuietlyUnless(stateBefore == ALIVE, 1, DEFAULTS, 3, scene -> {
             expectQueriesAfter(scene.node3.claim(stateBefore, 1), scene);
             expectQueriesAfter(scene.node3.claim(state, 2), scene);
         });

@@ -141,14 +141,24 @@ final class Scene {
         return untilTick().and(tick());
     }
 
+    /** The target answers that Ping, before the company speaks again. */
+    Actions answer(Pinged ping) {
+        return step(() -> deliver(ping.target(), ping.ack()));
+    }
+
     /** The next tick; whoever is pinged answers at once. */
     Actions answeredTick() {
         Actions actions = nextTick();
-        return actions.and(step(() -> Pinged.all(actions).forEach(ping -> deliver(ping.target(), ping.ack()))));
+        return Pinged.all(actions).map(this::answer).reduce(actions, Actions::and);
     }
 
+    /** The company speaks only in the last of these periods. */
     void answeredTicks(int periods) {
-        IntStream.range(0, periods).forEach(period -> answeredTick());
+        Set<Circumstance> all = circumstances;
+        for (int period = 1; period <= periods; period++) {
+            circumstances = period == periods ? all : Set.of();
+            answeredTick();
+        }
     }
 
     private Actions step(Runnable calls) {

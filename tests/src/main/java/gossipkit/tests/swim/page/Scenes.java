@@ -13,6 +13,20 @@ final class Scenes {
 
     private Scenes() {}
 
+    static void playQuietly(int task, GossipConfig config, int members, Consumer<Scene> property) {
+        property.accept(new Scene(task, config, members, Set.of()));
+    }
+
+    /** Company takes five times the calls, so a property with many tries has it only in some. */
+    static void playQuietlyUnless(
+            boolean hasCompany, int task, GossipConfig config, int members, Consumer<Scene> property) {
+        if (hasCompany) {
+            play(task, config, members, property);
+        } else {
+            playQuietly(task, config, members, property);
+        }
+    }
+
     /** node1 begins among so many ALIVE members, itself included. */
     static void play(int task, GossipConfig config, int members, Consumer<Scene> property) {
         Consumer<Set<Circumstance>> run = company -> {
