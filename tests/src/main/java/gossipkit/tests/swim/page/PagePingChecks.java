@@ -108,15 +108,18 @@ public class PagePingChecks {
         });
     }
 
-    @Property(tries = 10)
+    @Property(tries = 5)
     @Check(task = "probe_cycle", rules = "P2")
-    void eachPingHasANewSeq(@ForAll @IntRange(min = 2, max = 6) int members, @ForAll boolean isAnswered) {
+    void eachPingHasANewSeq(@ForAll @IntRange(min = 2, max = 6) int members) {
         playQuietlyUnless(members == 2, 2, PATIENT, members, scene -> {
             List<Long> earlier = new ArrayList<>();
 
             while (earlier.size() < 3 * members) {
-                expectNewSeq(isAnswered ? probe(scene) : pingIn(scene.nextTick()), earlier);
+                expectNewSeq(probe(scene), earlier);
             }
+            // A Ping without an Ack uses up its seq too. Task 4 decides whether a lone target gets another one.
+            expectNewSeq(pingIn(scene.nextTick()), earlier);
+            Pinged.all(scene.nextTick()).forEach(ping -> expectNewSeq(ping, earlier));
         });
     }
 
@@ -214,6 +217,7 @@ public class PagePingChecks {
                     PingReq request = requester.pingReq(own.seq(), scene.otherThan(requester));
                     expectNewSeq(pingIn(scene.receive(requester, request)), earlier);
                 }
+                Actions.ifWritten(() -> scene.answer(own));
             }
         });
     }
