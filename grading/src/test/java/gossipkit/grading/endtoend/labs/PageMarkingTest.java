@@ -53,16 +53,13 @@ class PageMarkingTest {
 
     /** Each of these breaks a detailed rule on which the first page is silent. */
     private static final List<String> MUTANTS_THAT_KEEP_THE_PAGE = List.of(
-            "a-newcomer-shifts-the-turn",
             "a-null-seed-is-skipped",
-            "a-removal-skips-the-next",
             "being-called-alive-needs-no-answer",
             "birth-is-news",
             "every-rumour-is-refuted",
             "gossip-repeats-the-suspicion",
             "hands-out-its-own-list",
             "names-sorted-like-numbers",
-            "newcomers-restart-the-pass",
             "news-is-passed-on-at-once",
             "news-of-the-forgotten-is-kept",
             "oneself-comes-first",

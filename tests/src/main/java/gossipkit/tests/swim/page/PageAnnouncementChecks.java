@@ -158,13 +158,14 @@ public class PageAnnouncementChecks {
 
     /**
      * node3's death replaces a queued claim. Each Ping from node2 repeats it, which changes nothing, and so is no news.
-     * The page forbids neither telling a receiver what you believe of it, nor adding your own claim.
+     * The page forbids neither telling a receiver what you believe of it, nor adding your own claim to a Ping. Only with
+     * two members does a visitor leave L(n) as it is.
      */
     @Property(tries = 4)
     @Check(task = "metadata_propagation", rules = "G2")
     void aClaimIsDroppedAfterItsSends(@ForAll @IntRange(min = 2, max = 5) int activeMembers) {
         playQuietlyUnless(
-                activeMembers == 3, 8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
+                activeMembers == 2, 8, PATIENT.withDeadRetention(Duration.ofHours(1)), activeMembers + 1, scene -> {
                     MemberUpdate death = scene.node3.dead(0);
                     if (activeMembers == 4) {
                         // Without this suspect, L(n) would be smaller.
@@ -193,8 +194,9 @@ public class PageAnnouncementChecks {
                     }
                     for (Send send : scene.answeredTick().sends()) {
                         List<MemberUpdate> news = send.message().updates().stream()
-                                .filter(claim -> !claim.address().equals(send.to())
-                                        && !claim.id().equals(NODE1.id()))
+                                .filter(claim -> !claim.address().equals(send.to()))
+                                .filter(claim -> send.message() instanceof Gossip
+                                        || !claim.id().equals(NODE1.id()))
                                 .toList();
                         expect("the news in a message after " + periods + " quiet periods", news)
                                 .isEmpty();

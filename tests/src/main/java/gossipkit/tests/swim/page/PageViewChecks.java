@@ -67,7 +67,8 @@ public class PageViewChecks {
                     .isEqualTo(names(seeds));
             for (SyncRequest request : actions.messages(SyncRequest.class)) {
                 expect("the sender in the SyncRequest", request.from()).isEqualTo(NODE1.id());
-                expect("the claims in the SyncRequest", request.updates()).contains(NODE1.alive(0));
+                expect("the claims in the SyncRequest", request.updates())
+                        .contains(scene.member.ownClaim().orElse(NODE1.alive(0)));
             }
         });
     }
@@ -171,11 +172,16 @@ public class PageViewChecks {
     }
 
     private static void expectSync(Scene scene, Peer sender) {
-        Actions answer = scene.receive(sender, sender.syncRequest(sender.alive(0)));
+        scene.watch((message, actions) -> actions.messages(Sync.class).forEach(sync -> expectView(scene, sync)));
 
-        Kind.SYNC_REQUEST.expectUsualAnswer(scene, sender, answer);
-        List<MemberUpdate> claims =
-                withoutExtras(answer.messages(Sync.class).get(0).updates());
+        Kind.SYNC_REQUEST.expectUsualAnswer(
+                scene,
+                sender,
+                Kind.SYNC_REQUEST.send(scene, sender, sender.alive(0)).answer());
+    }
+
+    private static void expectView(Scene scene, Sync sync) {
+        List<MemberUpdate> claims = withoutExtras(sync.updates());
         List<MemberUpdate> view = withoutExtras(view(scene.member));
         expect("the claims of the view that the Sync lacks", without(view, claims))
                 .isEmpty();

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +47,7 @@ final class Scene {
     private final Company company = new Company(this);
     private final Deque<SlowAck> slowAcks = new ArrayDeque<>();
     private final List<GossipAction> ofStep = new ArrayList<>();
+    private final Set<MemberUpdate> toldToCompany = new HashSet<>();
     private Set<Circumstance> circumstances;
     private BiConsumer<Optional<GossipMessage>, Actions> watcher = (message, actions) -> {};
     private Optional<Duration> lastTick = Optional.empty();
@@ -70,6 +72,11 @@ final class Scene {
 
     boolean isQuiet() {
         return circumstances.isEmpty();
+    }
+
+    /** Whether node1 has sent that claim in a call that the company has caused. */
+    boolean hasToldCompany(MemberUpdate claim) {
+        return toldToCompany.contains(claim);
     }
 
     /** The company falls silent, because endless news may keep a claim waiting in a correct queue. */
@@ -186,6 +193,7 @@ final class Scene {
         Actions actions = Actions.ifWritten(call);
         Duration due = member.now().plus(member.config().probeTimeout()).minus(MOMENT);
         Pinged.all(actions).forEach(ping -> slowAcks.add(new SlowAck(due, ping)));
+        actions.sends().forEach(send -> toldToCompany.addAll(send.message().updates()));
         ofStep.addAll(actions.changes());
     }
 
@@ -200,8 +208,7 @@ final class Scene {
                 return;
             } else if (next.equals(ack)) {
                 Pinged ping = slowAcks.remove().ping();
-                ofStep.addAll(Actions.ifWritten(() -> handle(ping.target(), ping.ack()))
-                        .changes());
+                aside(() -> handle(ping.target(), ping.ack()));
             } else {
                 aside(this::callTick);
             }

@@ -99,11 +99,12 @@ final class Steps {
     }
 
     /**
-     * Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is enough only in
-     * company, whose messages to the suspect may use up all sends.
+     * Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is not enough. In
+     * company any message will do, because the answers to the company may use up all sends.
      */
     static void expectToSpread(Scene scene, MemberUpdate... claims) {
         List<MemberUpdate> unsent = new ArrayList<>(List.of(claims));
+        unsent.removeIf(scene::hasToldCompany);
         boolean isQuiet = scene.isQuiet();
         Predicate<MemberUpdate> needsOthers = claim -> isQuiet && claim.state() == MemberState.SUSPECT;
         scene.watch((message, actions) -> {
