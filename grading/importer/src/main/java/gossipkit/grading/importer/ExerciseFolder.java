@@ -367,11 +367,13 @@ final class ExerciseFolder {
 
     /** Whether the file declares tests, or may get some from a supertype or a composed annotation. */
     boolean hasTests(ExerciseSource source) {
+        return withAncestors(source).stream().anyMatch(ExerciseSource::declaresTests);
+    }
+
+    /** The file, and those of its supertypes and annotations, direct or not. */
+    Set<ExerciseSource> withAncestors(ExerciseSource source) {
         return GraphSearch.from(
-                        List.of(source),
-                        one -> sources.stream().filter(one::buildsOn).toList())
-                .stream()
-                .anyMatch(ExerciseSource::declaresTests);
+                List.of(source), one -> sources.stream().filter(one::buildsOn).toList());
     }
 
     /** The files that {@code source} uses directly, in its code or by reflection. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
 
 /** Finds the classes of an imported project that are a task although they have no logic, such as one about equals. */
 final class TestedClasses {
@@ -28,7 +29,9 @@ final class TestedClasses {
         folder = exercise.folder();
         if (exercise.used().stream().anyMatch(one -> mayBeTask(one) && !isPlainTask(one))) {
             exercise.used().stream().filter(folder::hasTests).forEach(file -> {
-                addTestedAloneIn(file);
+                if (!runsOnlyInSubclasses(file)) {
+                    addTestedAloneIn(file);
+                }
                 addOwnersOfCalledBoilerplate(file);
             });
         }
@@ -74,13 +77,37 @@ final class TestedClasses {
                 .forEach(tested::add);
     }
 
-    /** Each test counts as a user of all that the fields, fixtures and helpers of its file name. */
+    /** The tests of an abstract class run only in its subclasses, which choose what they test. */
+    private boolean runsOnlyInSubclasses(ExerciseSource file) {
+        return exercise.types(file).allMatch(type -> type.getModifiers().contains(Modifier.ABSTRACT))
+                && exercise.used().stream().anyMatch(other -> other != file && other.buildsOn(file));
+    }
+
+    /** Each test counts as a user of all that the fields, fixtures and helpers of its class name, inherited or not. */
     private void addTestedAloneIn(ExerciseSource file) {
-        SourceMembers members = new SourceMembers(file.text());
-        List<String> annotated = members.tests();
+        List<ExerciseSource> family =
+                folder.withAncestors(file).stream().filter(folder::isTestCode).toList();
         List<List<String>> tests = new ArrayList<>();
         Set<String> shared = new HashSet<>();
-        STATIC_IMPORT.matcher(file.text()).results().forEach(line -> shared.addAll(JavaLexer.tokens(line.group())));
+        family.forEach(one -> sortWords(one.text(), tests, shared));
+        for (List<String> test : tests) {
+            List<ExerciseSource> used = family.stream()
+                    .flatMap(one -> folder.usedBy(one).stream())
+                    .filter(other -> !family.contains(other))
+                    .filter(other -> family.stream().anyMatch(one -> one.quotes(other))
+                            || other.types().stream().anyMatch(type -> test.contains(type) || shared.contains(type)))
+                    .toList();
+            if (folder.reachedFrom(used).stream().noneMatch(this::isPlainTask)) {
+                tested.addAll(used);
+            }
+        }
+    }
+
+    /** Adds the words of each test in the source to {@code tests}, and all others to {@code shared}. */
+    private static void sortWords(String source, List<List<String>> tests, Set<String> shared) {
+        SourceMembers members = new SourceMembers(source);
+        List<String> annotated = members.tests();
+        STATIC_IMPORT.matcher(source).results().forEach(line -> shared.addAll(JavaLexer.tokens(line.group())));
         members.tokens().forEach((name, tokens) -> {
             List<String> words = tokens.stream().map(JavaLexer.Token::text).toList();
             if (annotated.contains(name) || JUNIT_3_TEST.matcher(name).matches()) {
@@ -89,15 +116,5 @@ final class TestedClasses {
                 shared.addAll(words);
             }
         });
-        for (List<String> test : tests) {
-            List<ExerciseSource> used = folder.usedBy(file).stream()
-                    .filter(other -> !other.equals(file))
-                    .filter(other -> file.quotes(other)
-                            || other.types().stream().anyMatch(type -> test.contains(type) || shared.contains(type)))
-                    .toList();
-            if (folder.reachedFrom(used).stream().noneMatch(this::isPlainTask)) {
-                tested.addAll(used);
-            }
-        }
     }
 }

@@ -172,6 +172,22 @@ class RolesTest {
         assertThat(built(lab).roles()).containsEntry("src/Fare.java", role);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Toll.of(1), GIVEN", "1, LEARNER"})
+    void anInheritedTestTestsWhatItsSubclassProvides(String price, FileRole role) throws IOException {
+        Path lab = toll("").with("in/src/Fare.java", "class Fare { public String toString() { return \"x\"; } }")
+                .with(
+                        "in/test/Contract.java",
+                        "abstract class Contract { abstract int price();"
+                                + " @org.junit.jupiter.api.Test void sells() { new Fare(); price(); } }")
+                .with(
+                        "in/test/DayTest.java",
+                        "class DayTest extends Contract { int price() { return %s; } }".formatted(price))
+                .draft("");
+
+        assertThat(built(lab).roles()).containsEntry("src/Fare.java", role);
+    }
+
     @Test
     void aTestInACommentIsNoTest() throws IOException {
         Path lab = toll("").with(
