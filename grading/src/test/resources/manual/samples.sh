@@ -32,7 +32,6 @@ done
 sed -n '/^package gossipkit.exercise.versions;/,/^}/p' "$KIT_FOLDER/exercise/versions/README.md" \
     > submissions/abyron/VersionedRegisterTest.java
 mkdir clones
-printf '%s\n' Name,ID 'Ada Byron,abyron' 'Grace Hopper,ghopper' 'Alan Turing,aturing' > roster.csv
 
 commit() {
     cp "$1" clones/ghopper

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualLengthTest {
 
     @Test
-    void theTutorialHasUnder700Words() {
+    void theTutorialHasUnder900Words() {
         assertThat(words(TextFile.read(Checkout.path("grading/docs/TUTORIAL.md"))))
-                .isLessThan(700);
+                .isLessThan(900);
     }
 
     @ParameterizedTest

@@ -52,14 +52,14 @@ class TutorialIT {
 
         run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()));
 
-        Path results = folder.resolve("swim-grades");
-        assertThat(results.resolve("gradebook.csv")).hasSameTextualContentAs(folder.resolve("shown.csv"));
+        Path results = folder.resolve("grades");
+        assertThat(results.resolve("canvas/marks.csv")).hasSameTextualContentAs(folder.resolve("shown.csv"));
         assertThat(CodeSources.filesIn(results).values())
                 .filteredOn(file ->
                         file.toString().endsWith(".json") && !file.getParent().endsWith("kept"))
                 .contains(results.resolve("exports.json"))
                 .allSatisfy(Schemas::assertValid);
-        assertThat(folder.resolve("swim-handout/.github/workflows/grade.yml")).isNotEmptyFile();
+        assertThat(folder.resolve("handout/.github/workflows/grade.yml")).isNotEmptyFile();
         assertThat(results.resolve("reports/aturing/report.html")).content().contains("no indirect probe");
         assertThat(folder.resolve("mutation/report.html"))
                 .content()
@@ -71,7 +71,7 @@ class TutorialIT {
         String save = "cat > %s <<'END'\n%sEND\n";
         return switch (block.getInfo()) {
             case "yaml" -> save.formatted("course/course.yaml", block.getLiteral());
-            case "csv" -> save.formatted("roster.csv", block.getLiteral());
+            case "csv" -> save.formatted("export.csv", block.getLiteral());
             case "text" -> save.formatted("shown.csv", block.getLiteral());
             default -> block.getLiteral();
         };
