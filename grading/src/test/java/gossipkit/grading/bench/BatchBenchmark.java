@@ -14,10 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,9 +45,7 @@ class BatchBenchmark {
         Path seed = Files.writeString(folder.resolve("seed.txt"), SECRET);
         Files.setPosixFilePermissions(seed, PosixFilePermissions.fromString("rw-------"));
 
-        // Maven gets fewer of them, since it takes so long.
-        Comparison<Double> rates = new Comparison<Double>()
-                .with("copies with mvn -o -q test", () -> maven(mutants.subList(0, Math.min(CORES, mutants.size()))));
+        Comparison<Double> rates = new Comparison<>();
         for (Launcher kit : kits) {
             rates.with("batch of " + mutants.size() + ", " + kit.name(), () -> batch(kit, submissions, mutants.size()));
         }
@@ -86,22 +80,6 @@ class BatchBenchmark {
             });
         }
         batches.measure(1).print("Peak megabytes of a batch, all processes", MeasuredCommand::peakMegabytes);
-    }
-
-    private double maven(List<String> subjects) throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(CORES);
-        try {
-            long start = System.nanoTime();
-            List<Callable<MeasuredCommand>> runs = subjects.stream()
-                    .<Callable<MeasuredCommand>>map(subject -> () -> SubjectCopy.mavenTest(subject, folder))
-                    .toList();
-            for (Future<MeasuredCommand> run : threads.invokeAll(runs)) {
-                run.get();
-            }
-            return subjects.size() * 60e9 / (System.nanoTime() - start);
-        } finally {
-            threads.shutdownNow();
-        }
     }
 
     private double batch(Launcher kit, Path submissions, int size) throws Exception {

@@ -7,7 +7,7 @@ final class Sizes {
     static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
 
     /** The submissions of a batch that is timed. */
-    static final int SUBMISSIONS = Integer.getInteger("bench.submissions", 40);
+    static final int SUBMISSIONS = Integer.getInteger("bench.submissions", 30);
 
     /** The submissions of the large batch whose memory is measured. */
     static final int LARGE_BATCH = Integer.getInteger("bench.largeBatch", 400);

@@ -15,6 +15,11 @@ public interface Hosts {
      */
     ChildProcess next();
 
+    /** Hosts with the optimising compiler, which pays only for long calls. These, if there are no such. */
+    default Hosts optimising() {
+        return this;
+    }
+
     /** Each is started when it is needed, by the thread that needs it. */
     static Hosts startedBy(List<String> command) {
         return startedBy(command, Limits.COMPUTING_OF_CALL);

@@ -33,7 +33,9 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
         this.folder = folder;
         this.box = new Boxes(jar()).best();
         this.compiler = new CompilerProcess(Jvm.compiler(folder.path()));
-        this.hosts = new SpareHost(Hosts.startedBy(Jvm.host(box, jar()), callLimit));
+        this.hosts = new SpareHost(
+                Hosts.startedBy(Jvm.host(box, jar()), callLimit),
+                Hosts.startedBy(Jvm.optimisingHost(box, jar()), callLimit));
     }
 
     /**

@@ -97,6 +97,11 @@ public final class Jvm {
         return boxed(box, SUBMISSION, files, Host.class);
     }
 
+    /** Runs a submission with the optimising compiler, which costs short calls more than it saves. */
+    static List<String> optimisingHost(Box box, Path files) {
+        return boxed(box, Stream.concat(SUBMISSION.stream(), OPTIMISER.stream()).toList(), files, Host.class);
+    }
+
     /**
      * Looks whether any of these files can be seen from a box.
      *

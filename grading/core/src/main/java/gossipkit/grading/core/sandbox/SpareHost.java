@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 /** Keeps one host started, so that a grade does not wait for a JVM. Each host still serves one submission only. */
 public final class SpareHost implements Hosts, SubmissionHosting {
     private final Hosts hosts;
+    private final Hosts optimising;
 
     /** It lives as long as they do: a box ends a process when the thread ends that has started it. */
     private final ExecutorService starter = Executors.newSingleThreadExecutor(work -> new DaemonThread("hosts", work));
@@ -22,7 +23,18 @@ public final class SpareHost implements Hosts, SubmissionHosting {
     private CompletableFuture<ChildProcess> spare;
 
     public SpareHost(Hosts hosts) {
+        this(hosts, hosts);
+    }
+
+    SpareHost(Hosts hosts, Hosts optimising) {
         this.hosts = hosts;
+        this.optimising = optimising;
+    }
+
+    /** Few submissions need one, so none is kept started. */
+    @Override
+    public Hosts optimising() {
+        return () -> AsItIs.resultOf(CompletableFuture.supplyAsync(optimising::next, starter));
     }
 
     @Override

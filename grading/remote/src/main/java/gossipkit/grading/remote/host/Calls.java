@@ -79,6 +79,10 @@ final class Calls {
             Steps.cutShort(request.bool());
             return;
         }
+        if (call == Protocol.FORGET_LOOPS) {
+            submission.endlessLoops().forget();
+            return;
+        }
         int number = request.i32();
         if (call == Protocol.TURN) {
             Branches.turn(number);

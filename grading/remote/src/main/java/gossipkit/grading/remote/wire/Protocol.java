@@ -7,7 +7,7 @@ package gossipkit.grading.remote.wire;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 11;
+    public static final int VERSION = 12;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -64,8 +64,11 @@ public final class Protocol {
     /** With a boolean: whether later calls are stopped early in known endless loops. It has no answer. */
     public static final int CUT_SHORT = 7;
 
+    /** Forgets the known endless loops. It has no answer. */
+    public static final int FORGET_LOOPS = 8;
+
     /** The first method of the {@link Contract}; the others follow. */
-    public static final int FIRST_METHOD = 8;
+    public static final int FIRST_METHOD = 9;
 
     private Protocol() {}
 }
