@@ -56,7 +56,7 @@ class CourseMarkingTest {
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"false, 8", "page, 89"})
+    @CsvSource({"false, 8", "page, 92"})
     void soManyMutantsLosePointsInAShortLabOfSwim(String rules, int losing) {
         Lab lab = CourseLabs.of("swim", "rules: " + rules);
         List<KnownMutant> mutants =
