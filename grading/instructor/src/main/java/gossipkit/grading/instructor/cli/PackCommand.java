@@ -6,7 +6,7 @@ import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.OwnFiles;
-import gossipkit.grading.instructor.publish.Card;
+import gossipkit.grading.instructor.card.Card;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

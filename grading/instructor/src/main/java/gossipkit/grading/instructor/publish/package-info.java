@@ -1,2 +1,2 @@
-/** Writes what leaves the kit: handouts, packages for platforms, and exercise cards. */
+/** Writes what leaves the kit: handouts, and packages for platforms. */
 package gossipkit.grading.instructor.publish;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.publish;
+package gossipkit.grading.instructor.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.publish;
+package gossipkit.grading.instructor.card;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.publish.HandoutForm;
 import java.time.Duration;
 
 /** The default content of a lab's {@link Card}, the JSON that describes the lab to a learning platform. */
