@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
@@ -47,7 +48,8 @@ class ScreenTest {
                 Optional.empty(),
                 Map.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Marking.RULES);
 
         assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))
                 .contains("watches exercise, DS", "q quit")

@@ -41,19 +41,6 @@ public record CourseTerms(
         parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
     }
 
-    /** Terms under which rules earn points. */
-    public CourseTerms(
-            Optional<String> course,
-            Optional<String> deadline,
-            Optional<Integer> hints,
-            SortedSet<String> dropped,
-            Optional<LatePolicy> late,
-            Map<String, Integer> parts,
-            Optional<Integer> maxIfNotPassed,
-            Optional<BigDecimal> autograderPoints) {
-        this(course, deadline, hints, dropped, late, parts, maxIfNotPassed, autograderPoints, Marking.RULES);
-    }
-
     /** The terms of a lab for which a course sets nothing. */
     static CourseTerms named(Optional<String> course) {
         return new CourseTerms(
@@ -64,7 +51,8 @@ public record CourseTerms(
                 Optional.empty(),
                 Map.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Marking.RULES);
     }
 
     CourseTerms with(Collection<String> otherDropped, Marking otherMarking) {

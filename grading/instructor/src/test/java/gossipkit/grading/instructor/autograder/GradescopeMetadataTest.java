@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
@@ -100,7 +101,8 @@ class GradescopeMetadataTest {
                 Optional.empty(),
                 Map.of("code", code, "essay", 100 - code),
                 Optional.empty(),
-                Optional.ofNullable(stated));
+                Optional.ofNullable(stated),
+                Marking.RULES);
         MarkCoverage coverage = new MarkCoverage(terms, false, true);
 
         assertThat(metadata.scale(Points.of(code), coverage)).isEqualTo(best);
@@ -135,6 +137,7 @@ class GradescopeMetadataTest {
                 Optional.of(LatePolicy.DEFAULT),
                 Map.of(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                Marking.RULES));
     }
 }

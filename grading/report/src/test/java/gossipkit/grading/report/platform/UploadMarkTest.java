@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import gossipkit.grading.report.marking.Score;
@@ -85,7 +86,8 @@ class UploadMarkTest {
                 Optional.of(late),
                 parts,
                 Optional.of(30),
-                Optional.empty());
+                Optional.empty(),
+                Marking.RULES);
         return new MarkCoverage(terms, trusted, trusted);
     }
 }
