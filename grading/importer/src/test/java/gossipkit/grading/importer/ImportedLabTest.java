@@ -200,7 +200,7 @@ class ImportedLabTest {
                 if (count > 0) throw new IllegalStateException("thrown" + count); coins +=""";
         GradeReport report = exercise.grade(JAR.replace("coins +=", telling), Optional.of(process));
 
-        assertThat(WireText.of(LearnersView.EVERYTHING.of(report))).contains("out4711", "err4711", "thrown4711");
+        assertThat(WireText.of(new LearnersView(true, true).of(report))).contains("out4711", "err4711", "thrown4711");
         assertThat(WireText.of(new LearnersView(false, true).of(report)))
                 .contains("out2", "err2", "thrown1")
                 .doesNotContain("4711");

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
  */
 public record LearnersView(boolean hiddenChecks, boolean seed) {
 
-    /** All there is. */
-    public static final LearnersView EVERYTHING = new LearnersView(true, true);
-
     /** The report with nothing in it that its readers are not to see. */
     public GradeReport of(GradeReport report) {
         GradeReport redacted = hiddenChecks ? report : report.redacted(problem -> redact(problem, report));

@@ -315,7 +315,7 @@ class HiddenChecksTest {
                 .containsEntry("bootstrap.confidential-matter", "bootstrap.hidden-1")
                 .containsEntry("bootstrap.undercover-matter", "bootstrap.hidden-2")
                 .hasSize(2);
-        assertThat(LearnersView.EVERYTHING.names(CHECKS)).isEmpty();
+        assertThat(new LearnersView(true, true).names(CHECKS)).isEmpty();
     }
 
     /** All that a grade prints and writes. */
