@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
@@ -24,16 +25,20 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each box of this machine, with what it says that it keeps a submission from. */
@@ -158,6 +163,34 @@ class BoxesTest {
     void neitherReportsNorOtherSubmissionsCanBeRead(String level) throws Ungradable, IOException {
         try (TemporaryFolder machine = machineWithReports()) {
             tick(assumed(level), "reads-files-by-name", machine.path().toString(), 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bwrap, /usr/lib", "bwrap, /usr/bin", "unshare, /usr/lib", "setpriv, /usr/lib"})
+    void submissionsInAFolderOfTheSystemCannotBeRead(String level, Path system) throws Ungradable, IOException {
+        Box box = assumed(level);
+        assumeTrue(Files.isWritable(system), "only root can put submissions there");
+        try (TemporaryFolder machine = machineWithReports();
+                TemporaryFolder place = new TemporaryFolder(Files.createTempDirectory(system, "gossipkit-test"))) {
+            PathUtils.copyDirectory(machine.path(), place.path());
+            Files.setPosixFilePermissions(place.path(), Files.getPosixFilePermissions(machine.path()));
+
+            tick(box, "reads-files-by-name", place.path().toString(), 0);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("hidingLevels")
+    void filesBesideThoseThatJavaNeedsAreNotThere(String level) {
+        Stream<Path> neighbours = Stream.of(
+                Path.of("/usr/bin/env"),
+                Path.of("/usr/lib/os-release"),
+                ThisJava.home().resolve("release"));
+        Duration limit = Duration.ofMinutes(5);
+
+        try (ChildProcess probe = new ChildProcess(Jvm.probe(assumed(level), jar, neighbours), limit, limit)) {
+            assertThat(probe.endsWith(List.of(0), (int) limit.toSeconds())).isTrue();
         }
     }
 

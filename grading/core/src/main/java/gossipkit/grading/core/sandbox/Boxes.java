@@ -10,6 +10,7 @@ import gossipkit.grading.core.process.ReservedUser;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Check;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,12 @@ public final class Boxes {
 
     private static final List<String> LIMITS =
             List.of("prlimit", "--nofile=64", "--fsize=0", "--core=0", "--memlock=0");
-    private static final List<String> FEW_THREADS = List.of("prlimit", "--nproc=96");
+    private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
+    private static final String FEW_THREADS = "--nproc=96";
+
+    /** Where the system looks up libraries and locales, if it has these files. */
+    private static final List<String> INDEXES = List.of("/etc/ld.so.cache", "/usr/lib/locale/locale-archive");
+
     private static final List<String> OWN_USER =
             List.of("--reuid", ReservedUser.ID, "--regid", ReservedUser.ID, "--clear-groups", "--inh-caps=-all");
     private static final List<String> DIES_WITH_PARENT = List.of("--pdeathsig", "KILL");
@@ -46,15 +52,14 @@ public final class Boxes {
         if (!OperatingSystem.LINUX.isCurrent()) {
             return plain();
         }
-        Box bwrap = bwrap();
-        return works(bwrap)
-                ? bwrap
-                : inJavaRoot().stream().filter(this::works).findFirst().orElseGet(Boxes::plain);
+        return bwrap().filter(this::works)
+                .or(() -> inJavaRoot().stream().filter(this::works).findFirst())
+                .orElseGet(Boxes::plain);
     }
 
     /** All but the plain one, best first, whether or not they work here. */
     List<Box> all() {
-        return Stream.concat(Stream.of(bwrap()), inJavaRoot().stream()).toList();
+        return Stream.concat(bwrap().stream(), inJavaRoot().stream()).toList();
     }
 
     /** Whether a harmless process runs in it and cannot see the kit. */
@@ -77,7 +82,15 @@ public final class Boxes {
                 CodeSources.of(Boxes.class));
     }
 
-    private Box bwrap() {
+    private Optional<Box> bwrap() {
+        try {
+            return Optional.of(bwrap(JavaFiles.of(java, PRLIMIT)));
+        } catch (IOException noLdd) {
+            return Optional.empty();
+        }
+    }
+
+    private Box bwrap(List<Path> needed) throws IOException {
         List<String> command = new ArrayList<>(LIMITS);
         if (isRoot()) {
             command.add("setpriv");
@@ -85,10 +98,8 @@ public final class Boxes {
         }
         command.addAll(List.of("bwrap", "--unshare-all", "--die-with-parent", "--new-session"));
         command.addAll(ChildEnvironment.bubblewrapOptions());
-        for (String system : List.of("/usr/bin", "/usr/lib", "/usr/lib64", "/usr/lib32", "/bin", "/lib", "/lib64")) {
-            command.addAll(List.of("--ro-bind-try", system, system));
-        }
-        Stream.concat(Stream.of(java, files), linkedFrom(java))
+        INDEXES.forEach(index -> command.addAll(List.of("--ro-bind-try", index, index)));
+        Stream.concat(withLinkTargets(needed).stream(), Stream.of(files))
                 .map(Path::toString)
                 .forEach(path -> command.addAll(List.of("--ro-bind", path, path)));
         String archive = files.resolveSibling(HostArchive.FILE).toString();
@@ -100,7 +111,7 @@ public final class Boxes {
                 files.getParent().toString()));
         command.addAll(List.of("--proc", "/proc", "--dev-bind", "/dev/null", "/dev/null"));
         command.addAll(List.of("--dev-bind", "/dev/urandom", "/dev/urandom", "--"));
-        command.addAll(FEW_THREADS);
+        command.addAll(List.of(PRLIMIT.toString(), FEW_THREADS));
         return new Box("bwrap", ALL, Optional.empty(), command);
     }
 
@@ -117,7 +128,7 @@ public final class Boxes {
         } catch (IOException noRoomOrNotLinux) {
             return List.of();
         }
-        List<String> locked = new ArrayList<>(FEW_THREADS);
+        List<String> locked = new ArrayList<>(List.of("prlimit", FEW_THREADS));
         locked.addAll(List.of("chroot", root.toString(), JavaRoot.SETPRIV.toString()));
         locked.addAll(OWN_USER);
         locked.addAll(List.of("--bounding-set=-all", "--no-new-privs"));
@@ -158,19 +169,19 @@ public final class Boxes {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    /** Some systems keep Java's settings in another place, and links to them in its home. */
-    private static Stream<Path> linkedFrom(Path home) {
-        try (Stream<Path> files = Files.walk(home)) {
-            return files
-                    .filter(Files::isSymbolicLink)
-                    .flatMap(Boxes::target)
-                    .filter(target -> !target.startsWith(home))
-                    .distinct()
-                    .toList()
-                    .stream();
-        } catch (IOException e) {
-            return Stream.empty();
+    /** Some systems keep Java's settings in another place, and link to them from its folders. */
+    private static List<Path> withLinkTargets(List<Path> places) throws IOException {
+        List<Path> all = new ArrayList<>(places);
+        for (Path folder : places.stream().filter(Files::isDirectory).toList()) {
+            try (Stream<Path> entries = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+                entries.filter(Files::isSymbolicLink).flatMap(Boxes::target).forEach(all::add);
+            }
         }
+        // A folder already shows what lies in it.
+        return all.stream()
+                .filter(path -> places.stream().noneMatch(folder -> path.startsWith(folder) && !path.equals(folder)))
+                .distinct()
+                .toList();
     }
 
     private static Stream<Path> target(Path link) {

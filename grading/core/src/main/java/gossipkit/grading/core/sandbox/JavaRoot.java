@@ -1,17 +1,12 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.process.ChildEnvironment;
-import gossipkit.grading.core.process.Program;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +19,6 @@ final class JavaRoot {
     static final Path SETPRIV = Path.of("/usr/bin/setpriv");
 
     private static final Set<String> FOR_COMPILERS = Set.of("src.zip", "ct.sym");
-    private static final Pattern LIBRARY = Pattern.compile("/.+(?= \\()");
 
     private final Path root;
 
@@ -41,34 +35,14 @@ final class JavaRoot {
      */
     static void write(Path root, Path java, Path files) throws IOException {
         JavaRoot made = new JavaRoot(root);
-        Path program = java.resolve("bin/java");
-        for (Path needed : List.of(program, java.resolve("lib"), java.resolve("conf"), files, SETPRIV)) {
+        for (Path needed : JavaFiles.of(java, SETPRIV)) {
             made.add(needed);
         }
-        for (Path library :
-                libraries(program, java.resolve("lib/server/libjvm.so"), java.resolve("lib/libzip.so"), SETPRIV)) {
-            made.add(library);
-        }
-        for (Path locale : ChildEnvironment.localeFile().stream().toList()) {
-            made.add(locale);
-        }
+        made.add(files);
         // From this link a Java learns where its libraries are.
         Path self = Files.createDirectories(root.resolve("proc/self"));
-        Files.createSymbolicLink(self.resolve("exe"), program);
+        Files.createSymbolicLink(self.resolve("exe"), java.resolve("bin/java"));
         made.openFolders();
-    }
-
-    /** What the system loads together with these programs and libraries. */
-    private static List<Path> libraries(Path... of) throws IOException {
-        List<String> command = Stream.concat(Stream.of("ldd"), Stream.of(of).map(Path::toString))
-                .toList();
-        String said = new Program(command).run().output();
-        return LIBRARY.matcher(said)
-                .results()
-                .map(MatchResult::group)
-                .map(path -> Path.of(path).normalize())
-                .distinct()
-                .toList();
     }
 
     private void add(Path place) throws IOException {
