@@ -57,7 +57,7 @@ final class InstructorOptions {
                 names = "--queue",
                 paramLabel = "JDBC-URL",
                 description = "The PostgreSQL database that kit batch and all kit workers share, such as"
-                        + " jdbc:postgresql://host/database?user=name. Keep the password in ~/.pgpass.")
+                        + " jdbc:postgresql://host/database?user=name. The password comes from ~/.pgpass.")
         private String queue;
 
         boolean isCountGiven() {

@@ -239,7 +239,7 @@ class GradeQueueTest {
         assertThatThrownBy(() -> new QueueAddress("jdbc:mysql://host/db"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("jdbc:postgresql://host/database");
-        String nowhere = "jdbc:postgresql://localhost:1/queue?user=me&password=secret";
+        String nowhere = "jdbc:postgresql://localhost:1/queue?user=me&sslpassword=secret";
         assertThatThrownBy(() -> GradeQueue.open(new QueueAddress(nowhere), 1))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("the queue jdbc:postgresql://localhost:1/queue cannot be used: ")

@@ -169,7 +169,8 @@ class QueueKitTest {
         assertMisuse("--queue takes the JDBC URL", "worker", "--queue", "localhost");
         assertMisuse(
                 "--jobs must be at least 1", "worker", "--queue", "jdbc:postgresql://localhost:1/x", "--jobs", "0");
-        assertMisuse("localhost:1/x cannot be used", "worker", "--queue", "jdbc:postgresql://localhost:1/x?password=p");
+        assertMisuse(
+                "localhost:1/x cannot be used", "worker", "--queue", "jdbc:postgresql://localhost:1/x?sslpassword=p");
         String url = "jdbc:postgresql://localhost:1/x";
         assertMisuse("give --jobs to kit worker", "batch", submissions.toString(), "--queue", url, "--jobs", "2");
         assertMisuse("leave out --isolation none", "batch", "x", "--queue", url, "--isolation", "none");
