@@ -30,6 +30,11 @@ public record OptionsFolder(Path path) {
         return path.resolve(option + ".txt");
     }
 
+    /** The name under which the folder keeps the path that an option's table was read from. */
+    public static String originOf(String option) {
+        return option + "-origin";
+    }
+
     /** The value of an option that is no table. */
     public Optional<String> text(String option) {
         return has(option) ? Optional.of(TextFile.read(fileOf(option)).strip()) : Optional.empty();

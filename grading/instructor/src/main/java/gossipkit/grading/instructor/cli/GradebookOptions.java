@@ -93,7 +93,7 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
                     + " until, and a column for each part of the mark in course.yaml. Points and marks are out of 100."
-                    + " Learners see the reason. Later runs use a saved copy.")
+                    + " Learners see the reason. Later runs remember the table.")
     private Optional<Path> adjust = Optional.empty();
 
     @Option(

@@ -87,6 +87,7 @@ final class KeptOptions {
         }
         String stem = option.equals("hidden-seed") ? "seed" : option;
         filesToDrop.add(stem + ".txt");
+        filesToDrop.add(OptionsFolder.originOf(stem) + ".txt");
         OptionsFolder.TABLE_ENDINGS.forEach(ending -> filesToDrop.add(stem + ending));
     }
 
@@ -124,6 +125,7 @@ final class KeptOptions {
             lastRun.names().forEach(unknownNames::addFitted);
         }
         if (given.isEmpty()) {
+            kept.ifPresent(file -> requireSameAsOrigin(option, file));
             kept.ifPresent(file -> announceReuse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
         }
@@ -140,10 +142,36 @@ final class KeptOptions {
             throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
         }
         filesToDrop.addAll(names);
+        // A saved roster gives no files to upload, so it may be older than the one that was downloaded last.
+        if (!option.equals("roster")) {
+            put(OptionsFolder.originOf(option), pathFromResults(file));
+        }
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfLoss(option, layout, earlier -> droppedRows(earlier, table));
         }
         return Optional.of(table);
+    }
+
+    /** Relative where possible, so that the results folder and its tables can move together. */
+    private Path pathFromResults(Path file) {
+        Path from = out().toAbsolutePath().normalize();
+        Path to = file.toAbsolutePath().normalize();
+        return from.getRoot().equals(to.getRoot()) ? from.relativize(to) : to;
+    }
+
+    /** The kit cannot tell whether an edited table is meant for these marks, or for another lab. */
+    private void requireSameAsOrigin(String option, Path copy) {
+        Optional<Path> origin = text(OptionsFolder.originOf(option))
+                .map(path -> out().resolve(path).normalize())
+                .filter(Files::isRegularFile);
+        try {
+            if (origin.isPresent() && Files.mismatch(origin.get(), copy) >= 0) {
+                throw new UsageError("nothing written: " + origin.get() + " differs from its saved copy " + copy
+                        + ". Name the one that counts with --" + option + ", or add --forget " + option);
+            }
+        } catch (IOException e) {
+            throw new UsageError("cannot compare " + origin.get() + " with " + copy + ": " + FileErrors.reason(e), e);
+        }
     }
 
     /**

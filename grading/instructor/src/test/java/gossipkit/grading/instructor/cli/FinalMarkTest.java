@@ -160,6 +160,34 @@ class FinalMarkTest {
         assertThat(desk.account()).startsWith("final mark: 82.0 of 100, passed");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            adjust | Emmy,1,typo | Emmy,5,typos | 85.0
+            late   | Emmy,1      | Emmy,2       | 60.0
+            """)
+    void anEditedTableStopsTheRunUntilItIsNamedAgain(String option, String before, String after, String mark) {
+        desk.run(80, desk.table(option, before));
+        String edited = desk.table(option, after);
+
+        assertThatThrownBy(() -> desk.run(80)).hasMessageContainingAll(option + ".csv differs", "with --" + option);
+
+        desk.run(80, edited);
+        desk.run(80);
+        assertThat(desk.account()).first().asString().startsWith("final mark: " + mark);
+    }
+
+    @Test
+    void theSavedCopyCountsIfItIsNamedOrItsOriginIsGone() throws IOException {
+        desk.run(80, desk.table("adjust", "Emmy,1,typo"), desk.table("late", "Emmy,1"));
+        desk.table("adjust", "Emmy,5,of the next lab");
+        Files.delete(desk.write("late.csv", ""));
+
+        desk.run(80, "--adjust=" + desk.out("terms/adjust.csv"));
+        desk.run(80);
+
+        assertThat(desk.account()).first().asString().startsWith("final mark: 71.0");
+    }
+
     @Test
     void aForgottenCourseStopsTheRun() {
         desk.writeRecord("terms/course.txt", "ds\n");
