@@ -102,7 +102,8 @@ class OutputsTest {
     @ValueSource(
             strings = {
                 "package gradescope --lab versions --out OUT",
-                "package vpl --lab versions --out OUT/ci/new",
+                "package shell --lab versions --out OUT/ci/new",
+                "course new OUT/course",
                 "report --lab versions --out OUT/report",
                 "mutants --out OUT/mutants",
                 "viva solution:rumour --out OUT/viva",
@@ -116,6 +117,17 @@ class OutputsTest {
         assertThat(kit(command).ending(2)).contains("would be part of the handout");
 
         assertThat(folder.resolve("out").toFile().list()).containsOnly("grading");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"package github --out out", "lab import bank bank", "course check"})
+    void aCourseInsideAHandoutIsRefused(String command) throws Exception {
+        write("out/grading/jars/kit.jar", "");
+        write("out/course/course.yaml", "labs:");
+
+        assertThat(new WorkingFolder(folder).kit(2, command + " --course out/course"))
+                .contains("lies in the handout");
+        assertThat(CodeSources.filesIn(folder.resolve("out"))).hasSize(2);
     }
 
     @Test

@@ -138,18 +138,22 @@ class VisibleChecksTest {
 
     @Test
     @Tag("weekly")
-    void aWrongCheckIsReportedUntilItIsDropped() throws Exception {
+    void aWrongCheckIsRefusedUntilItIsDropped() throws Exception {
         write(CHECK, example.replace("containsExactly", "doesNotContain"));
         writeBug("class/ada");
 
-        assertThat(kit(0, "course check"))
-                .contains("visible check: " + ID, "warning: the reference of versions fails")
+        assertThat(kit(2, "course check"))
+                .contains("visible check: " + ID, "the reference of versions fails")
                 .doesNotContain("your own lab");
-        assertThat(kit(0, "handout out --lab versions")).contains(ID + " fails").doesNotContain("nothing was written");
+        assertThat(kit(2, "handout out --lab versions")).contains(ID + " fails");
+        assertThat(folder.resolve("out")).doesNotExist();
         assertThat(kit(2, BATCH)).contains(ID + " fails", "visible-checks/versions");
 
         write("course/course.yaml", DROPPED);
         assertThat(kit(0, "course check")).contains("dropped: check " + ID).doesNotContain("warning");
+        kit(0, "handout out --lab versions");
+        write("course/course.yaml", "labs:");
+        assertThat(kit(2, "handout out --update")).contains(ID + " fails");
     }
 
     @ParameterizedTest

@@ -10,11 +10,13 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.HandoutUpdate;
+import gossipkit.grading.instructor.publish.Platform;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code kit handout --update}, on a handout of release 64d0339f. */
 @Tag("exhaustive")
@@ -60,6 +63,9 @@ class HandoutUpdateTest {
         }
         commit(ada, "exercise/src/test/java/MyTest.java", "class MyTest {}");
 
+        OutputFolder.writeFile(ada.resolve(".git/info/exclude"), ".vscode/");
+        OutputFolder.writeFile(ada.resolve(".vscode/launch.json"), "my own, which git ignores");
+
         assertThat(KitRun.of("handout", course, "--update", "--lab", "versions").ending(0))
                 .contains("labs: swim, versions (new)", "learners edit it: exercise/swim/scenarios/split.yaml");
         git(ada, "pull", "--no-rebase", "--no-edit");
@@ -67,6 +73,7 @@ class HandoutUpdateTest {
         assertThat(git(ada, "status", "--porcelain")).isEmpty();
         assertThat(EDITED).allSatisfy(file -> assertThat(ada.resolve(file)).hasContent("my own " + file));
         assertThat(ada.resolve("exercise/src/test/java/MyTest.java")).exists();
+        assertThat(ada.resolve(".vscode/launch.json")).hasContent("my own, which git ignores");
         assertThat(run(command(ada, "grading/kit", "grade", "versions", "--json"), 1))
                 .contains("\"verdict\": \"GRADED\"", Fingerprint.of(Labs.of("versions")));
     }
@@ -110,7 +117,7 @@ class HandoutUpdateTest {
                 .contains(StarterChanges.FILE) // The checksums are those of the starters that were kept.
                 .filteredOn(path -> !path.equals(StarterChanges.FILE))
                 .containsExactlyInAnyOrderElementsOf(update.kept())
-                .allMatch(path -> path.startsWith("exercise/") || path.equals(".gitignore"));
+                .allMatch(path -> path.matches("(exercise|\\.vscode)/.*|\\.gitignore"));
     }
 
     @Test
@@ -122,8 +129,27 @@ class HandoutUpdateTest {
         assertThat(update().commit()).isEmpty();
 
         assertThat(course.resolve("exercise/DEADLINES.md")).hasContent("Friday");
-        assertThat(course.resolve(".github/workflows/grade.yml")).exists();
+        assertThat(course.resolve(".github/workflows/grade.yml")).hasContent("name: grade");
         assertThat(course.resolve("grading/jars/kit.jar")).isNotEmptyFile();
+        assertThat(git(course, "status", "--porcelain")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--message=Grade each push", "--amend"})
+    void theKitsWorkflowsLearnOfANewLabAndKeepTheirLimitToOne(String howCommitted) throws Exception {
+        Lab swim = Labs.of("swim");
+        Platform.GITHUB.write(Checkout.KIT, course, swim, Optional.empty(), Optional.empty());
+        Platform.GITLAB.write(Checkout.KIT, course, swim, Optional.of("swim"), Optional.empty());
+        git(course, "add", "--all");
+        git(course, "commit", "--no-edit", howCommitted);
+
+        new Handout(Checkout.KIT.root(), List.of(swim, Labs.of("versions")), () -> text -> Optional.empty())
+                .update(new HandoutRepository(course));
+
+        assertThat(git(course, "show", "HEAD:.github/workflows/grade.yml"))
+                .contains("labs=\"swim versions\"", "only=\"\"");
+        assertThat(git(course, "show", "HEAD:.gitlab-ci.yml")).contains("labs=\"swim versions\"", "only=\"swim\"");
+        assertThat(git(course, "ls-tree", "HEAD", "grading/kit.cmd")).startsWith("100755");
         assertThat(git(course, "status", "--porcelain")).isEmpty();
     }
 

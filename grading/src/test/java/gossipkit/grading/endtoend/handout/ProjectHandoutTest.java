@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tukaani.xz.XZInputStream;
 
 /**
@@ -167,11 +168,22 @@ class ProjectHandoutTest {
         assertThat(kit(0, "grade --out ../report")).startsWith("compiles").doesNotContain("passed");
     }
 
-    @Test
-    void aPublicPackageHasNothingPrivate() throws Exception {
-        teacher.kit(0, "package classroom50 --lab ferry --out bundle --course course");
+    @ParameterizedTest
+    @ValueSource(strings = {"classroom50", "vpl"})
+    void aPublicPackageHasNothingPrivate(String platform) throws Exception {
+        teacher.kit(0, "package " + platform + " --lab ferry --out bundle --course course");
 
         assertNothingPrivate("gossip-kit.zip", Files.readAllBytes(folder.resolve("bundle/gossip-kit.zip")));
+    }
+
+    @Test
+    @Tag("weekly")
+    void vplIsRefusedIfAllTestsAreHidden() throws Exception {
+        edit(LAB + "lab.yaml", "tests: [tests]", "tests: []");
+        edit(LAB + "lab.yaml", "private: [", "private: [tests, ");
+
+        assertThat(teacher.kit(2, "package vpl --out bundle --course course")).contains("grade with kit batch");
+        assertThat(folder.resolve("bundle")).doesNotExist();
     }
 
     @Test

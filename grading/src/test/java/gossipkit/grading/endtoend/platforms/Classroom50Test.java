@@ -139,7 +139,7 @@ class Classroom50Test {
                 .contains("gossipkit/tests/rumour/lab.yaml")
                 .noneMatch(
                         name -> name.matches(".*hidden-seed|gossipkit/(solution|mutants|tests/\\w+/(hidden|viva))/.*"));
-        assertThat(Platform.CLASSROOM50.keepsSecrets()).isFalse();
+        assertThat(Platform.CLASSROOM50.isPublic()).isTrue();
         assertThat(Files.size(bundle.resolve("gossip-kit.zip"))).isLessThan(10_000_000);
     }
 

@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -77,29 +78,29 @@ public final class SourceHashes {
         Path root = Path.of(arguments[0]);
         Path classes = Path.of(arguments[1]);
         writeFingerprints(root, classes);
-        OutputFolder.writeFile(classes.resolve(OF_FILES), Fingerprint.format(ofFiles(root)));
+        OutputFolder.writeFile(classes.resolve(OF_FILES), Fingerprint.format(ofFiles(root, path -> true)));
     }
 
     public static void writeFingerprints(Path root, Path classes) {
         OutputFolder.writeFile(classes.resolve(Fingerprint.RESOURCE), Fingerprint.format(of(root)));
     }
 
-    /** The Java files of {@code exercise} and {@code tests} whose code differs from what Maven has built. */
-    public static SortedSet<String> editedIn(Path root) {
+    /** The wanted Java files of {@code exercise} and {@code tests} whose code differs from what Maven has built. */
+    public static SortedSet<String> editedIn(Path root, Predicate<String> wanted) {
         Properties built = Resource.properties(Resource.text(SourceHashes.class, "/" + OF_FILES));
-        SortedMap<String, String> now = ofFiles(root);
+        SortedMap<String, String> now = ofFiles(root, wanted);
         SortedSet<String> paths = new TreeSet<>(now.keySet());
         paths.addAll(built.stringPropertyNames());
-        paths.removeIf(path -> Objects.equals(now.get(path), built.getProperty(path)));
+        paths.removeIf(path -> !wanted.test(path) || Objects.equals(now.get(path), built.getProperty(path)));
         return paths;
     }
 
-    private static SortedMap<String, String> ofFiles(Path root) {
+    private static SortedMap<String, String> ofFiles(Path root, Predicate<String> wanted) {
         SortedMap<String, String> hashes = new TreeMap<>();
         for (String folder : List.of("exercise/src/main/java", "tests/src/main/java")) {
             for (Path file : CourseFolder.files(root.resolve(folder))) {
                 String path = PathOrder.nameIn(root, file);
-                if (path.endsWith(".java") && !path.contains("/gossipkit/exercise/")) {
+                if (path.endsWith(".java") && !path.contains("/gossipkit/exercise/") && wanted.test(path)) {
                     String code = SourceNormalizer.ofJava(TextFile.read(file).replace("\r\n", "\n"));
                     hashes.put(path, new Sha256().add(code).hex());
                 }

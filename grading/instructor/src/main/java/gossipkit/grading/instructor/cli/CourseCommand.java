@@ -49,6 +49,7 @@ final class CourseCommand extends Subcommand {
             name = "new",
             description = "Write a course folder with the default settings. Its comments say what you can change.")
     int write(@Parameters(paramLabel = "DIR", description = "A new or empty folder outside the kit.") Path folder) {
+        HandoutGuard.requireOutside(folder);
         CourseFolder course = new CourseFolder(folder);
         NewCourse.write(course, equipment.kit());
         terminal.println("course: " + folder);
@@ -82,7 +83,7 @@ final class CourseCommand extends Subcommand {
                 .forEach(draft ->
                         terminal.println("not a mutant yet: " + course.root().relativize(draft)));
         Seed seed = Seed.of(new Options.OpenSeed().value());
-        Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
+        Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).require(/* insideGrader= */ true));
         Labs.all()
                 .forEach(lab ->
                         new TestsOnlyReview(equipment.kit(), lab).warning().ifPresent(terminal::notice));

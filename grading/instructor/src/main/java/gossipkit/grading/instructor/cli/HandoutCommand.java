@@ -18,6 +18,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.guard.CourseGuard;
+import gossipkit.grading.instructor.guard.KitGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutForm;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:written",
-            "2:wrong usage, or it would reveal part of the solution",
+            "2:wrong usage, the reference fails a check, or it would reveal part of the solution",
             "4:the grader itself failed"
         })
 final class HandoutCommand extends Subcommand {
@@ -80,9 +81,10 @@ final class HandoutCommand extends Subcommand {
         List<Lab> labs = names.isEmpty() ? List.of(Labs.flagship()) : namedLabs();
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
+        requireSoundChecks(labs);
         Handout.Written written = handout.write(folder);
         recordStarters(labs);
-        printFindings(handout, labs);
+        handout.notes().forEach(terminal::println);
         terminal.println("handout: " + folder + ", " + written.files() + " files");
         terminal.println(written.commit()
                 .map(commit -> "commit: " + commit)
@@ -90,6 +92,7 @@ final class HandoutCommand extends Subcommand {
     }
 
     private void update() {
+        HandoutGuard.requireKeptOutside(equipment.kit().root());
         HandoutRepository earlier = new HandoutRepository(folder);
         if (earlier.hasCourse() && ActiveCourse.folder().isEmpty()) {
             throw new UsageError(folder + " was not updated: it has the settings of a course, which it would lose."
@@ -101,9 +104,10 @@ final class HandoutCommand extends Subcommand {
         List<Lab> labs = Stream.concat(earlier.labs().stream(), added.stream()).toList();
         Handout handout = handout(labs);
         added.forEach(this::requireStarter);
+        requireSoundChecks(labs);
         HandoutUpdate.Result done = handout.update(earlier);
         recordStarters(added);
-        printFindings(handout, labs);
+        handout.notes().forEach(terminal::println);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
         terminal.println("labs: "
@@ -121,11 +125,11 @@ final class HandoutCommand extends Subcommand {
         labs.forEach(lab -> StarterCode.recordHandout(equipment.kit(), lab));
     }
 
-    private void printFindings(Handout handout, List<Lab> labs) {
-        handout.notes().forEach(terminal::println);
-        handout.editedSourcesWarning().ifPresent(terminal::notice);
+    /** Learners would otherwise work against checks that correct code fails. */
+    private void requireSoundChecks(List<Lab> labs) {
+        KitGuard.requireUnedited(equipment.kit(), labs);
         Seed seed = Seed.of(new Options.OpenSeed().value());
-        labs.forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
+        labs.forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).require(/* insideGrader= */ true));
     }
 
     private Handout handout(List<Lab> labs) {

@@ -29,11 +29,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Stops a batch or an autograder package if the lab's reference fails a check with the given seed. The reference is
+ * Stops a command if the lab's reference fails a check with the given seed, or cannot be graded. The reference is
  * graded only if a course imports, writes or extends the lab, or if the lab differs from its {@link FailureRecord}.
  */
 public final class ReferenceGuard {
@@ -55,39 +54,26 @@ public final class ReferenceGuard {
      * Grades the reference if needed. It is trusted, so this also works on a machine that has no sandbox.
      *
      * @param insideGrader whether submissions will run without a process of their own
-     * @throws UsageError if the reference fails; the message names the checks
+     * @throws UsageError if the reference fails; the message names the checks. Also if this machine lacks it
      */
     public void require(boolean insideGrader) {
+        // In a tests-only lab, the checks are not graded.
+        if (lab.isTestsOnly() || ActiveCourse.sourceHash(lab.id(), true).isEmpty() && !differsFromRecord()) {
+            return;
+        }
         List<Loss> losses = referenceLosses(insideGrader);
         if (!losses.isEmpty()) {
-            throw new UsageError(failureMessage(losses, "nothing was written") + ". Then run the command again");
+            throw new UsageError(failureMessage(losses) + ". Then run the command again");
         }
     }
 
-    /** Warns of what {@link #require} would refuse. It never stops a command. */
-    public void warn() {
-        try {
-            List<Loss> losses = referenceLosses(/* insideGrader= */ true);
-            if (!losses.isEmpty()) {
-                terminal.notice("warning: " + failureMessage(losses, "batch and package will refuse this lab"));
-            }
-        } catch (UsageError | GraderFault e) {
-            warnAndSkip(e.getMessage());
-        }
-    }
-
-    /** The checks that the reference fails; none if it need not or cannot be graded. */
     private List<Loss> referenceLosses(boolean insideGrader) {
-        boolean hasChanged = ActiveCourse.sourceHash(lab.id(), true).isPresent() || differsFromRecord();
-        Optional<SubjectSources> reference = hasChanged ? reference() : Optional.empty();
-        if (reference.isEmpty()) {
-            return List.of();
-        }
+        SubjectSources reference = reference();
         if (insideGrader) {
-            return gradeReference(reference.get(), equipment.loader(), Isolation.NONE);
+            return gradeReference(reference, equipment.loader(), Isolation.NONE);
         }
         try (IsolatedSubjects sandbox = equipment.isolated().get()) {
-            return gradeReference(reference.get(), sandbox::loadUnguarded, sandbox.isolation());
+            return gradeReference(reference, sandbox::loadUnguarded, sandbox.isolation());
         }
     }
 
@@ -125,29 +111,26 @@ public final class ReferenceGuard {
         return losses;
     }
 
-    /** Empty if the reference cannot run here: assistants may lack it, or only the queue's workers have its JDK. */
-    private Optional<SubjectSources> reference() {
+    private SubjectSources reference() {
+        lab.java().requireAvailable();
         Path folder = equipment.kit().solution(lab);
-        if (!lab.java().isAvailable()) {
-            return warnAndSkip("that needs JDK " + lab.java().number() + " or newer");
-        }
         if (!Files.isDirectory(folder)) {
-            return warnAndSkip("there is no folder " + folder);
+            throw untried("there is no folder " + folder);
         }
         try {
-            return Optional.of(equipment.subjects().reference(lab).sources());
+            return equipment.subjects().reference(lab).sources();
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            return warnAndSkip(why.reason());
+            throw untried(why.reason());
         }
     }
 
-    private Optional<SubjectSources> warnAndSkip(String reason) {
-        terminal.notice("warning: the checks of " + lab + " were not tried on its reference: " + reason);
-        return Optional.empty();
+    private UsageError untried(String reason) {
+        return new UsageError("nothing was written, because the checks of " + lab
+                + " must first be tried on its reference. Restore that: " + reason);
     }
 
-    private String failureMessage(List<Loss> losses, String consequence) {
+    private String failureMessage(List<Loss> losses) {
         String shown = losses.stream()
                 .limit(FAILURES_SHOWN_MAX)
                 .map(loss -> "  " + loss.text().replace("\n", "\n    ") + "\n")
@@ -155,7 +138,7 @@ public final class ReferenceGuard {
         int more = losses.size() - FAILURES_SHOWN_MAX;
         return "the reference of " + lab + " fails as a submission, with "
                 + (ActiveCourse.folder().isPresent() ? "this course and " : "")
-                + (seed.hidden() ? "the hidden seed" : "seed " + seed) + ", so " + consequence + ":\n"
+                + (seed.hidden() ? "the hidden seed" : "seed " + seed) + ", so nothing was written:\n"
                 + shown
                 + (more > 0 ? "  and " + more + " more\n" : "")
                 + remedy(losses);

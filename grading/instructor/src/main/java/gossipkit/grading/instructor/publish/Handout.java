@@ -7,9 +7,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.SourceHashes;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Writes the learners' repository. */
 public final class Handout {
 
     private static final List<String> EXECUTABLES = List.of(KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
-
-    private static final String EDITED = """
-            warning: these sources in %s were edited, added or deleted, but the handout's jars have the original code:
-            %sPut new checks into your course's folder visible-checks/LAB, and list unwanted ones under dropChecks in \
-            course.yaml. Then unpack the zip again, and update the handout. To change the lab itself, use a checkout""";
 
     private final KitFolder kit;
     private final List<Lab> labs;
@@ -99,20 +91,6 @@ public final class Handout {
     /** What the teacher should know about what was written, a line each. */
     public List<String> notes() {
         return notes;
-    }
-
-    /** The unpacked zip never compiles its sources, so after an edit they no longer say what its jars do. */
-    public Optional<String> editedSourcesWarning() {
-        if (!kit.isInstalled()) {
-            return Optional.empty();
-        }
-        List<Lab> others =
-                Labs.all().stream().filter(lab -> !labs.contains(lab)).toList();
-        String edited = SourceHashes.editedIn(kit.root()).stream()
-                .filter(path -> SourceJars.isHandedOut(path.replaceFirst("\\w+/src/main/java/", ""), others))
-                .map(path -> "  " + path + "\n")
-                .collect(Collectors.joining());
-        return edited.isEmpty() ? Optional.empty() : Optional.of(EDITED.formatted(kit.root(), edited));
     }
 
     private SortedMap<String, byte[]> filesWithoutSecrets(HandoutProjects projects) throws IOException {

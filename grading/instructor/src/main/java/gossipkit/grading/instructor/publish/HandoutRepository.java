@@ -120,6 +120,10 @@ public final class HandoutRepository {
 
     /** Whether an update must leave the path alone. A new file beside a starter could clash with a learner's. */
     boolean isLearnerOwned(String path) {
+        // Many learners let git ignore this folder, and a pull overwrites an ignored file without a word.
+        if (path.startsWith(".vscode/") && !baseFiles.contains(path)) {
+            return true;
+        }
         Matcher starter = STARTER.matcher(path);
         return starter.matches()
                 ? labs.stream().anyMatch(lab -> lab.id().equals(starter.group(1)))

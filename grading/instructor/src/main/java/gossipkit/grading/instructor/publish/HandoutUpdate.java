@@ -56,6 +56,11 @@ public final class HandoutUpdate {
             new StarterChanges(new KitFolder(tree)).writeChecksums(allLabs);
             kitFiles.keySet().forEach(files::remove);
             List<String> kept = differingPaths(tree, files);
+            String head = git.run("rev-parse", "HEAD");
+            // Otherwise the merge renews them, because the instructor may have added or edited one since.
+            if (head.equals(repository.base())) {
+                Platform.renewWorkflows(tree);
+            }
             staging.addAll(Handout.executables(kitFiles));
             String treeId = staging.run("write-tree");
             int changed = git.paths("diff-tree", "-r", "--name-only", "-z", repository.base(), treeId)
@@ -64,7 +69,6 @@ public final class HandoutUpdate {
                 return new Result(Optional.empty(), 0, kept);
             }
             String update = git.run("commit-tree", "-p", repository.base(), "-m", message(allLabs), treeId);
-            String head = git.run("rev-parse", "HEAD");
             String merged = head.equals(repository.base()) ? update : merge(head, update, scratch.path());
             repository.fastForward().run(head, merged);
             return new Result(Optional.of(merged), changed, kept);
@@ -117,6 +121,7 @@ public final class HandoutUpdate {
                             : "your own commits and the new kit both change " + String.join(", ", conflicts)
                                     + ". Run git merge " + update + " there, resolve the conflicts, and commit");
         }
+        Platform.renewWorkflows(copy.folder()).forEach(path -> copy.run("update-index", "--", path));
         String message =
                 repository.places().isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
         return git.run("commit-tree", "-p", head, "-p", update, "-m", message, copy.run("write-tree"));

@@ -7,6 +7,8 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subject;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +29,8 @@ record Placed(String resource, String path) {
     private static final Pattern FILLED_IN =
             Pattern.compile("(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)"
                     + LabName.REGEX + "|(?<=labs=\"|only=\")[a-z0-9 -]+" + "|\\d+(?=( minutes)? # set by)");
+
+    private static final Pattern ONLY = Pattern.compile("(?<=only=\")" + LabName.REGEX);
 
     /**
      * What is in it, for that lab.
@@ -52,6 +56,11 @@ record Placed(String resource, String path) {
     /** Whether a release of the kit wrote that file, for any lab, and nobody has edited it. */
     static boolean recognises(Path file) {
         return Resource.text(Placed.class, "checksums.txt").contains(checksum(TextFile.read(file)));
+    }
+
+    /** The lab to which a written workflow is limited, if any. */
+    static Optional<String> onlyLabOf(Path workflow) {
+        return ONLY.matcher(TextFile.read(workflow)).results().findFirst().map(MatchResult::group);
     }
 
     static String checksum(String text) {

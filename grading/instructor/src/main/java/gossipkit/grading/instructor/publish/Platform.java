@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,19 +76,14 @@ public enum Platform {
         return values()[ids.indexOf(id)];
     }
 
-    /** Whether the kit lies where neither learners nor their submissions can read it. VPL runs both as one user. */
-    public boolean keepsSecrets() {
-        return this == GRADESCOPE || this == SHELL;
-    }
-
     /** Whether it runs the grader of the learner's own repository. */
     public boolean isWorkflow() {
         return zip.isEmpty();
     }
 
-    /** Whether learners can read its grader. */
+    /** Whether learners can read its grader. On VPL's jail server, the programs of every activity can. */
     public boolean isPublic() {
-        return isWorkflow() || this == CLASSROOM50;
+        return this != GRADESCOPE && this != SHELL;
     }
 
     /** Whether the platform keeps a score for each learner. */
@@ -106,7 +103,7 @@ public enum Platform {
      *
      * @param lab what is graded there
      * @param only the lab to which a workflow is limited
-     * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
+     * @param hiddenSeed the secret to grade with, for a platform that is not public
      * @return the files, as paths from there
      * @throws UsageError if that folder cannot be written to, has somebody else's file in the way, or the files are too large
      */
@@ -132,6 +129,20 @@ public enum Platform {
     /** Writes all but the zip. */
     public void writeFiles(Path out, Lab lab) {
         writeFiles(out, lab, Optional.empty());
+    }
+
+    /** Fits a handout's unedited workflows to its labs and their Java release, and returns their paths. */
+    static List<String> renewWorkflows(Path handout) {
+        List<String> renewed = new ArrayList<>();
+        for (Platform platform : List.of(GITHUB, GITLAB)) {
+            String path = platform.files.get(0).path();
+            Path file = handout.resolve(path);
+            if (Files.isRegularFile(file) && Placed.recognises(file)) {
+                platform.writeFiles(handout, Labs.flagship(), Placed.onlyLabOf(file));
+                renewed.add(path);
+            }
+        }
+        return renewed;
     }
 
     private void writeFiles(Path out, Lab lab, Optional<String> only) {
@@ -165,6 +176,8 @@ public enum Platform {
             new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, jars, lab);
         } else {
             zip.orElseThrow().write(file, jars, lab, secrets);
+        }
+        if (!isPublic()) {
             file.toFile().setReadable(false, false);
             file.toFile().setReadable(true, true);
         }

@@ -49,7 +49,7 @@ final class SourceJars {
     }
 
     /** Whether a handout has the source at that path in its module. {@code others} are the labs that it lacks. */
-    static boolean isHandedOut(String path, List<Lab> others) {
+    private static boolean isHandedOut(String path, List<Lab> others) {
         return !path.startsWith("gossipkit/exercise/")
                 && !Contents.isHidden(path)
                 && others.stream().noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));

@@ -1,10 +1,13 @@
 package gossipkit.grading.instructor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -19,7 +22,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.guard.KitGuard;
 import gossipkit.grading.mutation.FailureRecord;
 import gossipkit.grading.mutation.MutantRun;
 import java.io.IOException;
@@ -27,10 +30,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the kit says after an edit of its own files. */
 class EditedKitTest {
@@ -81,34 +88,79 @@ class EditedKitTest {
     }
 
     @Test
-    void aHandoutOfTheZipNamesItsSourcesWhoseCodeHasChanged() throws IOException {
-        copy("tests/src/main/java");
-        copy("exercise/src/main/java");
-        copy("grading/src/handout");
-        Files.createFile(root.resolve("grading/gossipkit-grading.jar"));
-        Handout handout = new Handout(root, List.of(LAB), () -> null);
+    void theZipIsRefusedWithTheSourcesWhoseCodeHasChanged() throws IOException {
+        copySourcesOfZip();
         edit(CHECKS + "versions/MergeChecks.java", "\n", " // Why.\r\n");
         edit(CHECKS + "swim/LeaveChecks.java", "\\z", "class OfAnotherLab {}");
-        assertThat(handout.editedSourcesWarning()).isEmpty();
+        assertThatNoException().isThrownBy(() -> KitGuard.requireUnedited(subjects.kit(), List.of(LAB)));
 
         edit(CHECKS + "versions/MergeChecks.java", "\\z", "class More {}");
         Files.move(root.resolve(CHECKS + "versions/DeleteChecks.java"), root.resolve(CHECKS + "versions/Mine.java"));
 
-        assertThat(handout.editedSourcesWarning().orElseThrow())
-                .contains("MergeChecks.java", "DeleteChecks.java", "Mine.java", "visible-checks/LAB");
+        assertThatThrownBy(() -> KitGuard.requireUnedited(subjects.kit(), List.of(LAB)))
+                .hasMessageContainingAll("MergeChecks.java", "DeleteChecks.java", "Mine.java", "visible-checks/LAB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"batch IN --out", "package shell --out", "handout"})
+    void anEditedZipWritesNothing(String command, @TempDir Path desk) throws IOException {
+        copySourcesOfZip();
+        edit(CHECKS + "versions/MergeChecks.java", "\\z", "class More {}");
+        OutputFolder.writeFile(desk.resolve("in/ada/VersionedRegister.java"), "class VersionedRegister {}");
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.replaceAll(word -> word.equals("IN") ? desk.resolve("in").toString() : word);
+        words.addAll(List.of(desk.resolve("out").toString(), "--lab", "versions"));
+
+        assertThat(run(subjects, 2, words)).contains("MergeChecks.java", "grades with its jars");
+        assertThat(desk.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void checksThatCannotBeTriedOnAReferenceGiveNoPackage() throws IOException {
+        PathUtils.deleteDirectory(root.resolve(REFERENCE));
+        String out = root.resolve("out").toString();
+
+        assertThat(run(subjects, 2, List.of("package", "shell", "--lab", "versions", "--out", out)))
+                .contains(
+                        "must first be tried on its reference",
+                        root.resolve(REFERENCE).toString());
+        assertThat(root.resolve("out")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"handout --update", "package github --out"})
+    void aKitInsideAHandoutDoesNotWorkOnIt(String command, @TempDir Path handout) throws IOException {
+        OutputFolder.writeFile(handout.resolve("grading/jars/kit.jar"), "");
+        Files.createDirectories(handout.resolve("gossip-kit/solution"));
+        subjects = new Subjects(new KitFolder(handout.resolve("gossip-kit")));
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.add(handout.toString());
+
+        assertThat(run(subjects, 2, words)).contains("gossip-kit lies in the handout");
+    }
+
+    private void copySourcesOfZip() throws IOException {
+        copy("tests/src/main/java");
+        copy("exercise/src/main/java");
+        copy("grading/src/handout");
+        Files.createFile(root.resolve("grading/gossipkit-grading.jar"));
     }
 
     private String recordWithFailingReference(int exitCode) {
         SubjectLoader failing = sources -> {
             throw new Ungradable(Verdict.NOT_COMPILED, "solution", "';' expected");
         };
+        return run(failing, exitCode, List.of("mutants", "--record", "--lab", "versions"));
+    }
+
+    private String run(SubjectLoader loader, int exitCode, List<String> words) {
         Equipment equipment = new Equipment(
-                subjects, failing, () -> null, CheckCatalogue::of, SuiteSettings.outcomesOnly(), () -> List.of(mutant));
+                subjects, loader, () -> null, CheckCatalogue::of, SuiteSettings.outcomesOnly(), () -> List.of(mutant));
         StringWriter screen = new StringWriter();
         int found = Kit.commandLine(equipment)
                 .setOut(new PrintWriter(screen))
                 .setErr(new PrintWriter(screen))
-                .execute("mutants", "--record", "--lab", "versions");
+                .execute(words.toArray(String[]::new));
         assertThat(found).as(screen.toString()).isEqualTo(exitCode);
         return screen.toString();
     }

@@ -32,7 +32,8 @@ class HandoutCommandTest {
 
     @Test
     void theStarterIsHandedOutInOneCommit() {
-        assertThat(handOut(exercise -> Specimen.starter())).as(err.toString()).isZero();
+        // A stand-in would not do: after an edit of the lab, the command also grades the reference.
+        assertThat(handOutWith(Equipment.ofKit())).as(err.toString()).isZero();
         assertThat(out.toString()).matches("handout: \\S+, \\d+ files\ncommit: [0-9a-f]{40}\n");
         assertThat(folder.resolve("course/exercise/swim/README.md")).exists();
         assertThat(folder.resolve("course/README.md"))
@@ -60,8 +61,12 @@ class HandoutCommandTest {
     }
 
     private int handOut(SubjectLoader subjects) {
-        return Kit.commandLine(new Equipment(
-                        new Subjects(), subjects, () -> null, lab -> CHECKS, SuiteSettings.explaining(), List::of))
+        return handOutWith(new Equipment(
+                new Subjects(), subjects, () -> null, lab -> CHECKS, SuiteSettings.explaining(), List::of));
+    }
+
+    private int handOutWith(Equipment equipment) {
+        return Kit.commandLine(equipment)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute("handout", folder.resolve("course").toString());
