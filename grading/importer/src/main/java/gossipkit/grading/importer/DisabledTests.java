@@ -10,7 +10,6 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -23,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -121,7 +119,7 @@ final class DisabledTests {
                             .filter(check -> runner.alone(linked, check, 1, LabTrial.WIDEST_LIMITS) == Kind.SKIPPED)
                             .toList(),
                     runner,
-                    withoutMarks(asWritten));
+                    asWritten.with(asWritten.checks().edited(Instrumentation::enabled)));
         } catch (Ungradable why) {
             throw LabTrial.refusal(why);
         }
@@ -162,18 +160,6 @@ final class DisabledTests {
                 .anyMatch(place -> place instanceof Class<?> type
                         && type.isAnnotation()
                         && ANNOTATIONS.contains(type.getSimpleName()));
-    }
-
-    private static CompiledSubject withoutMarks(CompiledSubject subject) {
-        CompiledChecks tests = subject.checks();
-        return subject.with(
-                new CompiledChecks(withoutMarks(tests.visible()), tests.all().map(DisabledTests::withoutMarks)));
-    }
-
-    private static CompiledChecks.Classes withoutMarks(CompiledChecks.Classes tests) {
-        Map<String, byte[]> files = new TreeMap<>(tests.files());
-        files.replaceAll((name, bytes) -> Instrumentation.enabled(bytes));
-        return new CompiledChecks.Classes(files, tests.removed());
     }
 
     private void requireNonePassing() {

@@ -1,7 +1,6 @@
 package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.ClassFiles;
-import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.tests.purity.Gate;
@@ -85,17 +84,11 @@ public final class ForbiddenSignatures {
 
     /** Makes the subject's tests fail with the reason wherever they use such a member. */
     CompiledSubject explainedIn(CompiledSubject subject) {
-        CompiledChecks tests = subject.checks();
-        return reasons.isEmpty()
-                ? subject
-                : subject.with(new CompiledChecks(
-                        explainedIn(tests.visible()), tests.all().map(this::explainedIn)));
+        return reasons.isEmpty() ? subject : subject.with(subject.checks().edited(this::explainedIn));
     }
 
-    private CompiledChecks.Classes explainedIn(CompiledChecks.Classes tests) {
-        SortedMap<String, byte[]> files = new TreeMap<>(tests.files());
-        files.replaceAll((name, bytes) -> ClassFiles.edited(bytes, type -> type.methods.forEach(this::explainIn)));
-        return new CompiledChecks.Classes(files, tests.removed());
+    private byte[] explainedIn(byte[] testClass) {
+        return ClassFiles.edited(testClass, type -> type.methods.forEach(this::explainIn));
     }
 
     private void explainIn(MethodNode test) {

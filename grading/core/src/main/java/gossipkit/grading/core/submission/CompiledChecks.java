@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +23,19 @@ public record CompiledChecks(Classes visible, Optional<Classes> all) {
      * @param files class files by binary name
      * @param removed why a type, method or field is missing, by its full name with dots between all parts
      */
-    public record Classes(Map<String, byte[]> files, Map<String, String> removed) {}
+    public record Classes(Map<String, byte[]> files, Map<String, String> removed) {
+
+        private Classes edited(UnaryOperator<byte[]> edit) {
+            Map<String, byte[]> edited = new TreeMap<>(files);
+            edited.replaceAll((name, bytes) -> edit.apply(bytes));
+            return new Classes(edited, removed);
+        }
+    }
+
+    /** These checks with each class file edited. */
+    public CompiledChecks edited(UnaryOperator<byte[]> edit) {
+        return new CompiledChecks(visible.edited(edit), all.map(classes -> classes.edited(edit)));
+    }
 
     public Classes of(boolean hidden) {
         return hidden ? all.orElse(visible) : visible;
