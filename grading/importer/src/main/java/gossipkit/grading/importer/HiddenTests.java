@@ -166,11 +166,8 @@ final class HiddenTests {
     }
 
     private void hideDependentParts() {
-        for (boolean more = true; more; ) {
-            more = hidden.addAll(parts.keySet().stream()
-                    .filter(name -> !Collections.disjoint(parts.get(name).uses(), hidden))
-                    .toList());
-        }
+        hidden.addAll(GraphSearch.leadingTo(
+                hidden, parts.keySet(), name -> parts.get(name).uses()));
     }
 
     /** The classes that run a visible test, their own or an inherited one. */

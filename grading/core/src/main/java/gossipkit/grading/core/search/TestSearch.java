@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -383,21 +382,14 @@ final class TestSearch {
 
     /** The files that use a test library, and the files that may inherit tests from them. */
     private static Set<String> testFiles(SortedMap<String, String> texts, TypeIndex<String> types) {
-        Set<String> tests = new TreeSet<>(texts.keySet());
-        tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
-        Map<String, List<String>> usedByPath = new TreeMap<>();
-        texts.forEach((path, text) -> {
-            if (!tests.contains(path) && INHERITS.matcher(text).find()) {
-                usedByPath.put(path, types.filesUsedBy(text));
-            }
-        });
-        boolean grown = true;
-        while (grown) {
-            grown = tests.addAll(usedByPath.keySet().stream()
-                    .filter(path -> !Collections.disjoint(usedByPath.get(path), tests))
-                    .toList());
-        }
-        return tests;
+        List<String> tests = texts.keySet().stream()
+                .filter(path -> USES_TEST_LIBRARY.matcher(texts.get(path)).find())
+                .toList();
+        List<String> heirs = texts.keySet().stream()
+                .filter(path -> !tests.contains(path)
+                        && INHERITS.matcher(texts.get(path)).find())
+                .toList();
+        return GraphSearch.leadingTo(tests, heirs, path -> types.filesUsedBy(texts.get(path)));
     }
 
     /** If no file uses a test library, all are kept, so that the compiler or test discovery can report the problem. */
