@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 
 /** Writes a JUnit class with the suggested tests of one task in one package. */
 final class TestFile {
@@ -36,7 +37,7 @@ final class TestFile {
     /** Adds a test, and returns how JUnit finds it. */
     TestName add(Sequence test) {
         JunitVersion junit = conventions.junit();
-        String wanted = junit == JunitVersion.THREE ? "test" + capitalised(nameOf(test)) : nameOf(test);
+        String wanted = junit == JunitVersion.THREE ? "test" + StringUtils.capitalize(nameOf(test)) : nameOf(test);
         String name = wanted;
         for (int number = 2; methods.containsKey(name) || conventions.words().contains(name); number++) {
             name = wanted + "Case" + number;
@@ -69,7 +70,8 @@ final class TestFile {
         String input = words.isEmpty() || words.size() < arguments.size() || words.size() > 2
                 ? ""
                 : (call.arguments().isEmpty() ? "For" : "Of") + String.join("And", words);
-        String previousCall = before == call || before.kind() == Kind.NEW ? "" : "After" + capitalised(before.name());
+        String previousCall =
+                before == call || before.kind() == Kind.NEW ? "" : "After" + StringUtils.capitalize(before.name());
         String outcome = wordFor(last.result())
                 .map("Is"::concat)
                 .orElse(call.returnsNothing() || call.kind() == Kind.NEW ? "Works" : "IsCorrect");
@@ -90,12 +92,8 @@ final class TestFile {
         String text = ReferenceConstants.numberOf(value)
                 .map(number -> number.stripTrailingZeros().toPlainString().replace("-", "Minus"))
                 .orElse(value.text());
-        return Optional.of(capitalised(text.toLowerCase(Locale.ROOT)))
+        return Optional.of(StringUtils.capitalize(text.toLowerCase(Locale.ROOT)))
                 .filter(word -> word.matches("\\p{Alnum}{1," + NAME_PART_CHARS_MAX + "}"));
-    }
-
-    static String capitalised(String word) {
-        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
     private static String indented(String block) {

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 
 /** Groups suggested tests into files: one per task and package, since a test may call package-private code. */
 final class TestFiles {
@@ -49,7 +50,7 @@ final class TestFiles {
     private static String camelCase(String task) {
         return StringTokens.tokens(task).stream()
                 .filter(token -> Character.isLetterOrDigit(token.charAt(0)))
-                .map(TestFile::capitalised)
+                .map(StringUtils::capitalize)
                 .collect(Collectors.joining());
     }
 
