@@ -15,6 +15,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.importer.JavaText.Edit;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ final class SourceMutations {
 
     /** Returns an edit for each matching place in the statement, since javac may give an operator any of its lines. */
     private List<Mutation> asEdits(String file, MutationDetails details) {
-        String mutator = details.getMutator().substring(details.getMutator().lastIndexOf('.') + 1);
+        String mutator = ClassFiles.simpleName(details.getMutator());
         Change change = changeOf(mutator, details.getDescription(), details.getMethod());
         return source.nodes().stream()
                 .filter(node -> mayHaveLine(node, details.getLineNumber()))

@@ -2,6 +2,7 @@ package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.analysis.MutationAnalysis;
 import gossipkit.grading.core.analysis.Witness;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.importer.MutatedLine;
 import java.util.Comparator;
@@ -81,7 +82,7 @@ public record PitMutation(
                 line,
                 source.strip(),
                 file.replace(".java", ".") + details.getMethod(),
-                mutator.substring(mutator.lastIndexOf('.') + 1),
+                ClassFiles.simpleName(mutator),
                 0,
                 details.getDescription(),
                 "NOT_STARTED",

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
@@ -36,7 +37,7 @@ public record Thrown(String type, Optional<String> message, Optional<Place> plac
         // Where the stack or the heap ends is chance: reports would differ from run to run.
         boolean byChance = thrown instanceof VirtualMachineError;
         return new Thrown(
-                Harmless.line(name.substring(name.lastIndexOf('.') + 1).replace('$', '.'), CHARS_MAX),
+                Harmless.line(ClassFiles.simpleName(name).replace('$', '.'), CHARS_MAX),
                 RecursionSummary.in(thrown, Thrown::isOfSubject)
                         .or(() -> orElse(() -> Optional.ofNullable(thrown.getMessage()), Optional.of("?")))
                         .filter(text -> !byChance || thrown instanceof StackOverflowError)

@@ -65,8 +65,7 @@ public final class CheckWeights {
         if (weights.isEmpty() && rows.isEmpty()) {
             return;
         }
-        CheckCatalogue catalogue =
-                new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), CheckCatalogue.hiddenClasses(lab));
+        CheckCatalogue catalogue = CheckCatalogue.unverified(lab);
         for (Item item : lab.exercise().items()) {
             CardNode task = tasks.get(item.id());
             List<String> names = Stream.concat(catalogue.of(item).stream().map(CheckInfo::id), lab.leftOut().stream())

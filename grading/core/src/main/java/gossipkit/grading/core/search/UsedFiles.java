@@ -1,5 +1,6 @@
 package gossipkit.grading.core.search;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
@@ -122,7 +123,7 @@ final class UsedFiles {
      * folder, was never compiled with a file that imports {@code java.time.*}, and must not hide the JDK's.
      */
     private boolean isNamesake(String type, TypeReferences references) {
-        String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
+        String file = "/" + ClassFiles.simpleName(type) + ".class";
         return !references.qualified().contains(type)
                 && helpers.declaring(type).stream().noneMatch(helper -> isInPackageFolder(helper, main))
                 && Stream.concat(
@@ -139,8 +140,7 @@ final class UsedFiles {
     }
 
     private SourceFile choose(String type) throws IOException, Ungradable {
-        CopyChooser copies =
-                new CopyChooser(subject, type.substring(type.lastIndexOf('.') + 1), helpers.declaring(type));
+        CopyChooser copies = new CopyChooser(subject, ClassFiles.simpleName(type), helpers.declaring(type));
         SourceFile chosen = preferNear(copies, main)
                 .preferNoBackup()
                 .preferLatest(order)
