@@ -72,7 +72,8 @@ record Launcher(String name, Path root) {
 
     /** Writes a handout into an empty folder, and returns its script. */
     Launcher handout(Path folder, String... options) throws IOException, InterruptedException {
-        MeasuredCommand written = run(Stream.concat(Stream.of("handout", folder.toString()), Stream.of(options)).toArray(String[]::new));
+        MeasuredCommand written = run(Stream.concat(Stream.of("handout", folder.toString()), Stream.of(options))
+                .toArray(String[]::new));
         assertThat(written.status()).as(written.output()).isZero();
         return new Launcher(name, folder);
     }

@@ -35,12 +35,20 @@ class MutationWorkflowTest {
     private Path runner;
 
     @Test
+    void aPublicRepositoryStopsTheJobBeforeItShowsAnything() throws Exception {
+        JsonNode workflow = workflowOfTheManual();
+
+        Script job = Script.run(runner, commandOf(workflow), Map.of("PUBLIC", "true"));
+
+        assertThat(workflow.findValue("PUBLIC").asText()).contains("!github.event.repository.private");
+        assertThat(job.status()).isEqualTo(2);
+        assertThat(job.lines()).singleElement().asString().startsWith("::error::Make this repository private");
+    }
+
+    @Test
     void aWeakenedCheckFailsTheNextJobAndMarksTheNewSurvivor() throws Exception {
         Programs.require("unzip");
-        String manual = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
-        JsonNode workflow = new ObjectMapper()
-                .valueToTree(new Load(LoadSettings.builder().build())
-                        .loadFromString(manual.split("```yaml")[1].split("```")[0]));
+        JsonNode workflow = workflowOfTheManual();
 
         String strong = "assert Fee.of(100) == 0;";
         Path first = checkOut("first", strong, 1);
@@ -76,6 +84,17 @@ class MutationWorkflowTest {
 
         Files.writeString(second.resolve("course/" + BASELINE), "<<<<<<< HEAD\n" + baseline);
         assertThat(run(workflow, second, 2, "empty")).contains("is not a baseline");
+    }
+
+    private static JsonNode workflowOfTheManual() throws Exception {
+        String manual = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
+        return new ObjectMapper()
+                .valueToTree(new Load(LoadSettings.builder().build())
+                        .loadFromString(manual.split("```yaml")[1].split("```")[0]));
+    }
+
+    private static List<String> commandOf(JsonNode workflow) {
+        return List.of("bash", "-ec", workflow.findValue("run").asText());
     }
 
     private Path checkOut(String name, String assertion, int weight) throws Exception {
@@ -125,7 +144,7 @@ class MutationWorkflowTest {
     private String run(JsonNode workflow, Path root, int exitCode, String cache) throws Exception {
         Script job = Script.run(
                 root,
-                List.of("bash", "-ec", workflow.findValue("run").asText()),
+                commandOf(workflow),
                 Map.of(
                         "GITHUB_STEP_SUMMARY",
                         "summary.md",

@@ -17,6 +17,10 @@ final class JavaFiles {
     /** A path in the output of {@code ldd}, which is followed by an address in parentheses. */
     private static final Pattern LIBRARY = Pattern.compile("/.+(?= \\()");
 
+    /** The parts of a Java that need libraries of the system. With the last two, an imported test reads images. */
+    private static final List<String> BINARIES =
+            List.of("bin/java", "lib/server/libjvm.so", "lib/libzip.so", "lib/libjavajpeg.so", "lib/liblcms.so");
+
     private JavaFiles() {}
 
     /**
@@ -29,9 +33,9 @@ final class JavaFiles {
     static List<Path> of(Path java, Path starter) throws IOException {
         Path launcher = java.resolve("bin/java");
         Set<Path> needed = new LinkedHashSet<>(List.of(launcher, java.resolve("lib"), java.resolve("conf"), starter));
-        for (Path binary :
-                List.of(launcher, java.resolve("lib/server/libjvm.so"), java.resolve("lib/libzip.so"), starter)) {
-            needed.addAll(librariesOf(binary));
+        needed.addAll(librariesOf(starter));
+        for (String binary : BINARIES) {
+            needed.addAll(librariesOf(java.resolve(binary)));
         }
         ChildEnvironment.localeFile().ifPresent(needed::add);
         return List.copyOf(needed);

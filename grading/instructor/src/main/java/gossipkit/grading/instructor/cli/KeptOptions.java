@@ -80,7 +80,7 @@ final class KeptOptions {
         return lastRun;
     }
 
-    /** @throws UsageError if no folder keeps such an option, unless it is show-hidden, which each run forgets */
+    /** @throws UsageError if no folder keeps such an option */
     void forget(String option) {
         if (!NAMES.contains(option)) {
             throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
