@@ -84,6 +84,7 @@ class DisabledTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void anUpdateRemembersEitherChoiceAndCanChangeIt() {
         assertThat(exercise.importWith(exercise.options("--exclude-disabled"))).containsPattern("bell.first +100.0");
         assertThat(exercise.updateWith(SampleExercise.DEFAULTS)).containsPattern("bell.first +100.0");

@@ -127,6 +127,7 @@ class ImportedEffectsTest {
             Tools.spin();                                  | too long and was stopped at Work.java:2
             Tools.fail();                                  | threw IllegalStateException: no (Work.java:2)
             """)
+    @Tag("weekly")
     void aLibraryHasTheRulesOfTheSubmissionAndTheReportNamesTheCaller(String call, String failure) throws Ungradable {
         assertThat(failuresAfter(call)).contains(failure);
     }

@@ -56,6 +56,7 @@ class TestsOnlyPassMarkTest {
     }
 
     @Test
+    @Tag("weekly")
     void thePassMarkFollowsTheEstimateUntilTheTeacherSetsIt() throws IOException {
         importWithEstimate(41);
         assertThat(card).content().contains("passMark: 71");

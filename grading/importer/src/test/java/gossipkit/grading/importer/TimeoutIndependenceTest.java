@@ -66,6 +66,7 @@ class TimeoutIndependenceTest {
 
     @Test
     @Tag("long")
+    @Tag("weekly")
     void aTestThatIsCutShortHasNotRun() throws Ungradable {
         String tests = TESTS.formatted("""
                 @Test void a() { Work.spin(-1); }

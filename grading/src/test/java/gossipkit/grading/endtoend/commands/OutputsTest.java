@@ -162,6 +162,7 @@ class OutputsTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void theRunAfterShowHiddenLeavesNoReportThatNamesAHiddenCheck() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);
         write("course/course.yaml", "labs:");

@@ -54,6 +54,7 @@ class UntouchedStarterTest {
     }
 
     @Test
+    @Tag("weekly")
     void aBatchGivesItZeroUnlessTheCourseGradesOnlyWhatItSolves() throws Exception {
         String screen = kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
 

@@ -66,6 +66,7 @@ class VisibleChecksTest {
     }
 
     @Test
+    @Tag("weekly")
     void aHandoutThatMarksByThePageRunsTheCheckToo() throws Exception {
         write("course/course.yaml", "labs: {swim: {rules: page}}");
         write("course/visible-checks/swim/OwnChecks.java", """

@@ -113,6 +113,7 @@ class PlantedSecretsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aMavenProjectWhoseStarterLacksTheClassKeepsItsSecrets() throws Exception {
         learnersGetAllThatIsPublicAndNoSecret(new GeneratedProject(
                 Kind.MISSING_CLASS,

@@ -159,6 +159,7 @@ class PageClausesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource({"brokenClauses", "bugsThatNeedCompany"})
+    @Tag("weekly")
     void aBugLosesPointsFirstInItsOwnTask(String name, int task, List<String> edit) throws Ungradable {
         GradeReport report = grade(SuiteSettings.outcomesOnly(), edit);
 

@@ -198,6 +198,7 @@ class PageMarkingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"true", "page", "false"})
+    @Tag("weekly")
     void aTaskThatIsNotBegunShowsItsEssentialCheckFirst(String rules) throws Ungradable {
         SubjectSources noDeaths = edited("escalate(claim, MemberState.DEAD, later)", "{}");
         Lab lab = CourseLabs.of("swim", "rules: " + rules);

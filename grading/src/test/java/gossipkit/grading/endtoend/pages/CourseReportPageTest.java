@@ -106,6 +106,7 @@ class CourseReportPageTest {
     }
 
     @Test
+    @Tag("weekly")
     void aReportForLearnersNamesNoAbsolutePath() throws Exception {
         here.kit(0, BATCH.replace("--course course", "--course " + folder.resolve("course")) + " --out absolute");
         Path written = folder.resolve("absolute/reports/ada");
@@ -115,6 +116,7 @@ class CourseReportPageTest {
     }
 
     @Test
+    @Tag("weekly")
     void theReportOfOnesOwnGradeHasOneCommandWithTheCourse() throws Exception {
         here.kit(1, "grade mutant:no-indirect-probe --task indirect_probe --out own --course course");
         List<String> commands = firstCommands(folder.resolve("own"));

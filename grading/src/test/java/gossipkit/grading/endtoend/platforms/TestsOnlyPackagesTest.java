@@ -57,6 +57,7 @@ class TestsOnlyPackagesTest {
     }
 
     @Test
+    @Tag("weekly")
     void aWorkflowGradesChangedTestsAndListsTheSurvivors() throws Exception {
         kit("handout handout --lab postage");
         kit("package github --out handout");
