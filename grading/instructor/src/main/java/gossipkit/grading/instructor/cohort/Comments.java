@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -28,6 +29,9 @@ public record Comments(SortedMap<String, String> byMistake) {
 
     private static final Column CHECK = Column.text("check", "Check ID", "Check name", "Test");
     private static final Column COMMENT = Column.sentence("comment", "Comments", "Feedback", "Text", "Note");
+
+    /** The table of final marks repeats each such notice for each learner. */
+    private static final int UNUSED_NOTICES_MAX = 10;
 
     /** What {@link #of} reads. */
     public static final TableLayout LAYOUT = TableLayout.of(List.of(CHECK), COMMENT);
@@ -52,16 +56,19 @@ public record Comments(SortedMap<String, String> byMistake) {
     private static Comments read(Table table, Collection<String> keys, Function<InputRow, String> unknownKey) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
-        SortedMap<String, String> comments = new TreeMap<>();
+        SortedMap<String, StringJoiner> lines = new TreeMap<>();
         for (InputRow row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
             String typed = SharedMistake.withoutAnswer(row.cell(check));
             String answer = row.cell(check).substring(typed.length());
             String id =
                     keys.stream().filter(typed::equalsIgnoreCase).findFirst().orElseGet(() -> unknownKey.apply(row));
             if (!row.cell(comment).isEmpty()) {
-                comments.merge(id + answer, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
+                lines.computeIfAbsent(id + answer, first -> new StringJoiner("\n"))
+                        .add(Harmless.block(row.cell(comment)));
             }
         }
+        SortedMap<String, String> comments = new TreeMap<>();
+        lines.forEach((key, text) -> comments.put(key, text.toString()));
         return new Comments(comments);
     }
 
@@ -89,15 +96,25 @@ public record Comments(SortedMap<String, String> byMistake) {
                 + " of an earlier run: " + Harmless.line(String.join("; ", removed), Harmless.CHARS_MAX));
     }
 
-    /** A notice for each comment that no report shows. */
+    /** A notice for each comment that no report shows, or one for all of them if they are many. */
     public List<Notice> unusedIn(Gathering gathering) {
-        return byMistake.keySet().stream()
+        List<String> unused = byMistake.keySet().stream()
                 .filter(key -> !gathering.hasMistake(key))
-                .map(key -> new Notice(
-                        Notice.Kind.UNUSED_ENTRY,
-                        "no report shows your comment on " + key + ", because none lists that mistake",
-                        "in --comments, use the name of a shared mistake from class.html, or remove the line"))
                 .toList();
+        if (unused.size() > UNUSED_NOTICES_MAX) {
+            return List.of(unusedNotice(unused.size() + " of your comments, such as that on " + unused.get(0)
+                    + ", because none lists their mistakes"));
+        }
+        return unused.stream()
+                .map(key -> unusedNotice("your comment on " + key + ", because none lists that mistake"))
+                .toList();
+    }
+
+    private static Notice unusedNotice(String comments) {
+        return new Notice(
+                Notice.Kind.UNUSED_ENTRY,
+                "no report shows " + comments,
+                "in --comments, use the name of a shared mistake from class.html, or remove the line");
     }
 
     /** Those for the author of that report. */

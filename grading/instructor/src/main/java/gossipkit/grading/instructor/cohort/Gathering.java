@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -30,6 +32,7 @@ public final class Gathering {
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Rule, Example> examples = new TreeMap<>();
     private final Map<String, Example> mistakes = new TreeMap<>();
+    private final Set<String> commentKeys = new HashSet<>();
     private final List<AlikeSources.Known> known = new ArrayList<>();
 
     /** @param starter the texts of what everybody was given */
@@ -55,6 +58,7 @@ public final class Gathering {
     /** Adds a submission with the report that its entry was made of. */
     public synchronized void add(Entry entry, GradeReport report) {
         entries.add(entry);
+        commentKeys.addAll(entry.commentKeys());
         for (CheckReport failure : report.diagnosis().mistakes()) {
             SharedMistake.keysOf(failure).forEach(key -> mistakes.merge(key, Example.of(failure), SMALLER));
             failure.classicMistake()
@@ -104,6 +108,6 @@ public final class Gathering {
     }
 
     synchronized boolean hasMistake(String key) {
-        return entries.stream().anyMatch(entry -> entry.commentKeys().contains(key));
+        return commentKeys.contains(key);
     }
 }

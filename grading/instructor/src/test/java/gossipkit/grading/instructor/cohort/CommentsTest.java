@@ -2,11 +2,14 @@ package gossipkit.grading.instructor.cohort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +33,33 @@ class CommentsTest {
 
         assertThat(Comments.of(table("G3,Send more\nleave.check,"), KEYS).removalOf(earlier))
                 .hasValue("this run removes 2 comments of an earlier run: on leave.check: Say so; on old.check: Look");
+    }
+
+    @Test
+    void eachUnusedCommentGetsANotice() throws IOException {
+        assertThat(Comments.of(table("G3,Send more\nleave.check,Say so"), KEYS).unusedIn(new Gathering(List.of())))
+                .extracting(Notice::text)
+                .containsExactly(
+                        "no report shows your comment on G3, because none lists that mistake",
+                        "no report shows your comment on leave.check, because none lists that mistake");
+    }
+
+    @Test
+    void manyUnusedCommentsShareOneNotice() throws IOException {
+        String rows = IntStream.range(10_000_000, 10_019_000)
+                .mapToObj(answer -> "leave.check answer " + answer + ",Look again")
+                .collect(Collectors.joining("\n"));
+
+        assertThat(Comments.of(table(rows), KEYS).unusedIn(new Gathering(List.of())))
+                .extracting(Notice::text)
+                .containsExactly("no report shows 19000 of your comments, such as that on leave.check answer 10000000,"
+                        + " because none lists their mistakes");
+    }
+
+    @Test
+    void linesOnTheSameMistakeAreJoinedInTheirOrder() throws IOException {
+        assertThat(Comments.of(table("G3,One\nleave.check,Other\ng3,Two"), KEYS).byMistake())
+                .containsEntry("G3", "One\nTwo");
     }
 
     private Table table(String rows) throws IOException {
