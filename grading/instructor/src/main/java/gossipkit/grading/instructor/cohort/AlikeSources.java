@@ -69,7 +69,8 @@ public record AlikeSources(List<String> submissions, List<String> known, boolean
     private static <T> List<T> alike(Prints own, List<T> others, Function<T, Prints> prints, List<Integer> links) {
         List<T> found = new ArrayList<>();
         for (T other : others) {
-            int percent = own.percentAlike(prints.apply(other));
+            Prints theirs = prints.apply(other);
+            int percent = own.mayReach(PERCENT_MIN, theirs) ? own.percentAlike(theirs) : 0;
             if (percent >= PERCENT_MIN) {
                 found.add(other);
                 links.add(percent);

@@ -33,13 +33,13 @@ public final class Prints {
      */
     public int percentAlike(Prints other) {
         int shorter = Math.min(sorted.length, other.sorted.length);
-        return shorter >= LONG_MIN ? shared(other) * PERCENT / shorter : percentOfBoth(other);
+        return shorter >= LONG_MIN ? shared(other, 0) * PERCENT / shorter : percentOfBoth(other);
     }
 
     /** Twice what they share, in percent of what both have, rounded down. Without any prints nothing is alike. */
     public int percentOfBoth(Prints other) {
         int all = sorted.length + other.sorted.length;
-        return all == 0 ? 0 : 2 * shared(other) * PERCENT / all;
+        return all == 0 ? 0 : 2 * shared(other, 0) * PERCENT / all;
     }
 
     LongStream stream() {
@@ -50,16 +50,24 @@ public final class Prints {
         return new Prints(stream().filter(print -> !ignored.contains(print)), tokens);
     }
 
-    /** Whether both have the same tokens, or are long and hardly differ. */
-    boolean isCopyOf(Prints other) {
-        return tokens == other.tokens || count() >= LONG_MIN && percentOfBoth(other) >= COPY_PERCENT_MIN;
+    /** False only if they are less alike than that, by either measure. Tells so early, since most pairs are far from it. */
+    boolean mayReach(int percent, Prints other) {
+        int needed = Math.min(sorted.length, other.sorted.length) * percent / PERCENT;
+        return shared(other, needed) >= needed;
     }
 
-    private int shared(Prints other) {
+    /** Whether both have the same tokens, or are long and hardly differ. */
+    boolean isCopyOf(Prints other) {
+        return tokens == other.tokens
+                || count() >= LONG_MIN && mayReach(COPY_PERCENT_MIN, other) && percentOfBoth(other) >= COPY_PERCENT_MIN;
+    }
+
+    /** Counts the prints that both have, but gives up once they cannot be as many as {@code needed}. */
+    private int shared(Prints other, int needed) {
         int shared = 0;
         int here = 0;
         int there = 0;
-        while (here < sorted.length && there < other.sorted.length) {
+        while (Math.min(sorted.length - here, other.sorted.length - there) >= Math.max(1, needed - shared)) {
             int order = Long.compare(sorted[here], other.sorted[there]);
             shared += order == 0 ? 1 : 0;
             here += order <= 0 ? 1 : 0;

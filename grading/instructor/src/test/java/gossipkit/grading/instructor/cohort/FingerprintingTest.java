@@ -40,6 +40,18 @@ class FingerprintingTest {
     }
 
     @Test
+    void theQuickComparisonRulesOutOnlyWhatIsLessAlike() {
+        Prints whole = prints(protocol);
+        for (int length = 0; length < protocol.length(); length += 997) {
+            Prints mixed = prints(protocol.substring(0, length) + "\n*/" + table);
+
+            assertThat(whole.mayReach(whole.percentAlike(mixed), mixed)).isTrue();
+            assertThat(mixed.mayReach(whole.percentOfBoth(mixed), whole)).isTrue();
+        }
+        assertThat(whole.mayReach(AlikeSources.PERCENT_MIN, prints(table))).isFalse();
+    }
+
+    @Test
     void aCopiedRunIsSeenWhereverItStands() {
         String run = "for (int i = 0; i < n; i++) { sum += values[i] * weights[i]; if (sum > max) { return max; } }";
 
