@@ -299,7 +299,8 @@ public record Lab(
     /** The guarantee that the check with that id is about. */
     public Optional<Guarantee> guarantee(String checkId) {
         return guarantees.stream()
-                .filter(one -> one.possibleChecks().anyMatch(checkId::equals))
+                .filter(one ->
+                        checkId.startsWith(one.check()) && one.possibleChecks().anyMatch(checkId::equals))
                 .findFirst();
     }
 
