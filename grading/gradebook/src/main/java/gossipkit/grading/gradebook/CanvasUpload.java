@@ -14,7 +14,7 @@ record CanvasUpload(ImportFile file, List<LearnerResult> results) implements Pla
     /** Canvas stores every cell, even an empty one, but leaves learners without a row alone. */
     @Override
     public void write(Path out) {
-        new OutputFolder(out.resolve(FOLDER)).write(MARKS, file.rowsOnly(changed()));
+        new OutputFolder(out.resolve(FOLDER)).write(MARKS, target -> file.writeRowsOnly(target, changed()));
     }
 
     @Override

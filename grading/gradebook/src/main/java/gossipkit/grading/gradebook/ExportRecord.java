@@ -3,6 +3,7 @@ package gossipkit.grading.gradebook;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
+import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
@@ -10,6 +11,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MarkColumn;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -60,13 +62,15 @@ public final class ExportRecord {
         String damaged =
                 " is damaged: restore it, or delete it. The kit may then take its earlier marks in the roster for yours";
         try {
-            Content content = READER.readValue(TextFile.read(file));
+            Content content = READER.readValue(TextFile.contentOf(file));
             if (content == null || content.exports.contains(null)) {
                 throw new UsageError(file + damaged);
             }
             return new ExportRecord(content.exports);
         } catch (JsonProcessingException e) {
             throw new UsageError(file + damaged, e);
+        } catch (IOException e) {
+            throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
         }
     }
 

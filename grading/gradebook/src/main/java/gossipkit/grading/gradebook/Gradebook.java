@@ -361,7 +361,7 @@ public final class Gradebook {
         uploadOf(results)
                 .ifPresentOrElse(
                         upload -> upload.write(out.path()),
-                        () -> importFile.ifPresent(file -> out.write(IMPORT, file.text(written))));
+                        () -> importFile.ifPresent(file -> out.write(IMPORT, target -> file.write(target, written))));
         if (recordsUploads) {
             uploads.write();
         }

@@ -16,8 +16,13 @@ import gossipkit.grading.gradebook.table.Column;
 import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.report.marking.Mark;
+import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +32,8 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 
 /** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
 public final class ImportFile {
@@ -210,46 +217,49 @@ public final class ImportFile {
         return comments >= 0 && comments != column.index() && !omitsComments;
     }
 
-    /** The whole roster, with those marks in it. */
-    String text(Map<Learner, Mark> marks) {
-        return text(marks, row -> true);
+    /** Writes the whole roster, with those marks in it. */
+    void write(Path file, Map<Learner, Mark> marks) throws IOException {
+        write(file, marks, row -> true);
     }
 
-    /** The header, any row with the maximum, and only the rows with those marks. */
-    String rowsOnly(Map<Learner, Mark> marks) {
+    /** Writes the header, any row with the maximum, and only the rows with those marks. */
+    void writeRowsOnly(Path file, Map<Learner, Mark> marks) throws IOException {
         Set<Integer> rows = marks.keySet().stream().map(Learner::row).collect(Collectors.toCollection(HashSet::new));
         format.pointsPossible().map(format.table().rows()::indexOf).ifPresent(rows::add);
-        return text(marks, rows::contains);
+        write(file, marks, rows::contains);
     }
 
-    private String text(Map<Learner, Mark> marks, IntPredicate isWritten) {
-        int width = Math.max(column.index() + 1, format.table().width());
-        List<List<String>> rows =
-                format.table().lines().map(cells -> padded(cells, width)).toList();
-        rows.get(0).set(column.index(), column.name());
-        marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
-        List<Integer> written = format.writtenColumns(column).stream()
+    /** Holds one line at a time: with all its empty cells, the file can be much larger than the roster. */
+    private void write(Path file, Map<Learner, Mark> marks, IntPredicate isWritten) throws IOException {
+        Map<Integer, Map<Integer, String>> newCells = new HashMap<>();
+        marks.forEach((learner, mark) -> newCells.put(learner.row(), cellsOf(learner, mark)));
+        List<Integer> columns = format.writtenColumns(column).stream()
                 .filter(index -> index != comments || !omitsComments)
                 .toList();
-        return format.text(IntStream.range(0, rows.size())
-                .filter(line -> line == 0 || isWritten.test(line - 1))
-                .mapToObj(rows::get)
-                .map(row -> written.stream()
-                        .map(index -> guarded(row.get(index), index))
-                        .toList()));
-    }
-
-    private static List<String> padded(List<String> cells, int width) {
-        return IntStream.range(0, width)
-                .mapToObj(index -> index < cells.size() ? cells.get(index) : "")
-                .collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    private void fill(List<String> row, Learner learner, Mark mark) {
-        row.set(column.index(), written(mark));
-        if (hasComments()) {
-            row.set(comments, cellOf(learner).commentWith(remarkOf(mark)));
+        List<InputRow> rows = format.table().rows();
+        Stream<List<String>> lines = Stream.concat(
+                Stream.of(line(columns, format.table().header(), Map.of(column.index(), column.name()))),
+                IntStream.range(0, rows.size())
+                        .filter(isWritten)
+                        .mapToObj(row -> line(columns, rows.get(row).cells(), newCells.getOrDefault(row, Map.of()))));
+        try (Writer out = Files.newBufferedWriter(file)) {
+            IOConsumer.forEach(format.text(lines), out::write);
         }
+    }
+
+    /** The mark and the comment, by their columns. */
+    private Map<Integer, String> cellsOf(Learner learner, Mark mark) {
+        return hasComments()
+                ? Map.of(
+                        column.index(), written(mark), comments, cellOf(learner).commentWith(remarkOf(mark)))
+                : Map.of(column.index(), written(mark));
+    }
+
+    private List<String> line(List<Integer> columns, List<String> cells, Map<Integer, String> newCells) {
+        return columns.stream()
+                .map(index ->
+                        guarded(newCells.getOrDefault(index, index < cells.size() ? cells.get(index) : ""), index))
+                .toList();
     }
 
     /** A cell that no spreadsheet takes for a formula. Platforms find a learner by a number, so a name may change. */

@@ -34,7 +34,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
     @Override
     public void write(Path out) {
         OutputFolder folder = new OutputFolder(out.resolve(FOLDER));
-        folder.write(MARKS, file.rowsOnly(changed()));
+        folder.write(MARKS, target -> file.writeRowsOnly(target, changed()));
         Map<String, Path> reports = reports(out, leftOut -> {});
         if (!reports.isEmpty()) {
             folder.write(FEEDBACK, zip -> pack(reports, zip));

@@ -43,6 +43,34 @@ class GradebookTest {
     }
 
     @Test
+    void manyValuesInIgnoredColumnsShareOneNotice() throws IOException {
+        TestCourse course = course(TEAMS)
+                .handIn("Owls")
+                .adjust("name,points,reason,a,b,c,d,e,f\nEmmy,1,bonus,1,2,3,4,5,6\nKurt,1,bonus,1,,,,,x");
+
+        assertThat(course.summary())
+                .contains("Emmy: the values in 6 columns of --adjust, such as \"a\", do not count")
+                .contains("Kurt: the value in the column \"a\" of --adjust does not count");
+    }
+
+    @Test
+    void overlongNamesStillFitBetweenTables() throws IOException {
+        String name = "Emmy ".repeat(100);
+        TestCourse course = course("Name,ID\n" + name + "Noether,1041\n" + name + "Goebel,1042\n")
+                .handIn("1041", "1042")
+                .adjust(name + "Goebel,2,bonus");
+
+        assertThat(course.imported()).endsWith(name + "Noether,1041,87.5", name + "Goebel,1042,89.5");
+    }
+
+    @Test
+    void theRecordOfExportsMayBeLargerThanOtherTexts() throws IOException {
+        TestCourse course = course(TEAMS).exported(2, "50.0", "a".repeat(11_000_000));
+
+        assertThat(course.handIn("Owls").imported()).contains("Emmy,Owls,87.5");
+    }
+
+    @Test
     void anAdjustmentGivesAMarkToWhoHandedInNothing() throws IOException {
         TestCourse course = course(CANVAS.replace("EX", "")).handIn("ada").adjust("grace,0,no excuse");
 

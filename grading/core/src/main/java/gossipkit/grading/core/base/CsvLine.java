@@ -12,8 +12,6 @@ public final class CsvLine {
     /** What makes a spreadsheet take a cell for a formula; some take the wide forms for the plain ones. */
     private static final String FORMULA = "=+-@\uff1d\uff0b\uff0d\uff20";
 
-    private static final CSVFormat PLAIN =
-            CSVFormat.RFC4180.builder().setQuote(null).get();
     private static final CSVFormat QUOTED =
             CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
 
@@ -21,7 +19,7 @@ public final class CsvLine {
 
     /** The line with its end; cells are quoted where they must be. */
     public static String of(List<String> cells) {
-        return cells.stream().map(cell -> formatOf(cell).format(cell)).collect(Collectors.joining(",", "", "\r\n"));
+        return cells.stream().map(CsvLine::quotedIfNeeded).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     /** As {@link #of(List)}. */
@@ -46,8 +44,8 @@ public final class CsvLine {
     }
 
     /** A semicolon is quoted too: spreadsheets of many countries split there, and might find a formula after it. */
-    private static CSVFormat formatOf(String cell) {
+    private static String quotedIfNeeded(String cell) {
         boolean plain = cell.chars().noneMatch(c -> c == '"' || c == ',' || c == '\r' || c == '\n' || c == ';');
-        return plain ? PLAIN : QUOTED;
+        return plain ? cell : QUOTED.format(cell);
     }
 }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -81,6 +82,11 @@ public final class Adjustments {
 
     /** The columns that {@link #addLateDays} reads. */
     public static final TableLayout LATE = TableLayout.of(LEARNER_COLUMNS, DAYS);
+
+    private static final Pattern LIKE_A_NUMBER = Pattern.compile("[-+\u2212]?\\d.*");
+
+    /** A line with more values in ignored columns gets one notice for all of them. */
+    private static final int IGNORED_NOTICES_MAX = 5;
 
     private final Function<Table, RowLearnerMatcher> matcherFor;
     private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
@@ -172,16 +178,16 @@ public final class Adjustments {
      */
     public void add(Table table, CourseTerms course, List<String> notes, UnknownNamePolicy unknown) {
         RowLearnerMatcher matcher = matcherFor.apply(table);
-        List<Column> others = layout(course).alternatives();
+        TableLayout layout = layout(course);
         List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
-        List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
+        List<Column> columns = Stream.concat(Stream.of(POINTS), layout.alternatives().stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
         List<Integer> valueColumns = columns.stream().map(table::indexOf).toList();
         for (InputRow row : rows(table, matcher, valueColumns, unknown)) {
             List<Learner> learners = matcher.learnersIn(row);
-            learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
+            learners.forEach(learner -> noteIgnored(of(learner), row, ignored, layout.advice()));
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
                     .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
@@ -202,13 +208,18 @@ public final class Adjustments {
     }
 
     /** Text in an ignored column is the instructor's note, but a number or date was probably meant to count. */
-    private static void noteIgnored(LearnerTerms terms, InputRow row, List<Integer> ignored, CourseTerms course) {
-        for (int column : ignored) {
-            if (row.cell(column).matches("[-+\u2212]?\\d.*")) {
-                terms.unused.put(
-                        "the value in the column " + row.labelOf(column) + " of --adjust does not count",
-                        layout(course).advice());
-            }
+    private static void noteIgnored(LearnerTerms terms, InputRow row, List<Integer> ignored, String advice) {
+        List<Integer> numbers = ignored.stream()
+                .filter(column -> LIKE_A_NUMBER.matcher(row.cell(column)).matches())
+                .toList();
+        if (numbers.size() > IGNORED_NOTICES_MAX) {
+            terms.unused.put(
+                    "the values in " + numbers.size() + " columns of --adjust, such as " + row.labelOf(numbers.get(0))
+                            + ", do not count",
+                    advice);
+        } else {
+            numbers.forEach(column -> terms.unused.put(
+                    "the value in the column " + row.labelOf(column) + " of --adjust does not count", advice));
         }
     }
 

@@ -5,7 +5,6 @@ import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
@@ -46,9 +45,9 @@ record BlackboardExport(Table table) implements RosterFormat {
 
     /** Blackboard asks for quotes around each cell, and begins its own files with a byte order mark. */
     @Override
-    public String text(Stream<List<String>> rows) {
+    public Stream<String> text(Stream<List<String>> rows) {
         CSVFormat quoted =
                 CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
-        return rows.map(row -> quoted.format(row.toArray()) + "\r\n").collect(Collectors.joining("", "\ufeff", ""));
+        return Stream.concat(Stream.of("\ufeff"), rows.map(row -> quoted.format(row.toArray()) + "\r\n"));
     }
 }

@@ -1,11 +1,10 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.NormalizedWords;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 final class NameIndex<T> {
 
     private final Pattern significantSeparator;
-    private final Map<String, Set<T>> byKey = new HashMap<>();
+    private final Map<String, List<T>> byKey = new HashMap<>();
 
     private NameIndex(String significantSeparator) {
         this.significantSeparator = Pattern.compile(significantSeparator);
@@ -35,14 +34,16 @@ final class NameIndex<T> {
     void add(String name, T value) {
         for (String key : List.of(NormalizedWords.key(name), keyWithSeparators(name))) {
             if (!key.isEmpty()) {
-                byKey.computeIfAbsent(key, first -> new LinkedHashSet<>()).add(value);
+                byKey.computeIfAbsent(key, first -> new ArrayList<>(2)).add(value);
             }
         }
     }
 
     /** The values with that name, in the order in which they were added. */
     List<T> find(String name) {
-        return List.copyOf(byKey.getOrDefault(keyWithSeparators(name), Set.of()));
+        return byKey.getOrDefault(keyWithSeparators(name), List.of()).stream()
+                .distinct()
+                .toList();
     }
 
     private String keyWithSeparators(String name) {

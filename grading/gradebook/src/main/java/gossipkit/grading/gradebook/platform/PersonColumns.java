@@ -7,6 +7,7 @@ import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** The columns of a table that say who a row is about, with their names in English, German, French and Spanish. */
 public final class PersonColumns {
@@ -79,6 +80,11 @@ public final class PersonColumns {
     /** Matches an id such as 1041.0, which some programs write if a column of numbers has an empty cell. */
     private static final Pattern ID_WITH_DECIMALS = Pattern.compile("^(\\d+)\\.00?$");
 
+    /** Each name and id is indexed in several forms, so their length and number must be limited. */
+    private static final int CHARS_MAX = 200;
+
+    private static final int ID_COLUMNS_MAX = 12;
+
     // Column indexes. A column that the table lacks is -1, and its cells read as empty.
     private final int name;
     private final int firstName;
@@ -92,6 +98,7 @@ public final class PersonColumns {
         this.lastName = table.indexOf(LAST_NAME);
         this.platformIds = table.indexesOf(ID);
         this.ids = Stream.concat(platformIds.stream(), table.indexesOf(OTHER_ID).stream())
+                .limit(ID_COLUMNS_MAX)
                 .toList();
     }
 
@@ -121,15 +128,15 @@ public final class PersonColumns {
     /** The person's full name; empty if the row has no name. */
     String name(InputRow row) {
         String whole = id(row, name);
-        String first = row.cell(firstName);
-        String last = row.cell(lastName);
+        String first = shortened(row.cell(firstName));
+        String last = shortened(row.cell(lastName));
         if (whole.isEmpty()) {
-            return (first + " " + last).strip();
+            return shortened((first + " " + last).strip());
         }
         // Beside "Vorname", "Name" is the family name. Beside "Apellidos", "Nombre" is the given name.
         boolean isPartialName = (firstName < 0 || lastName < 0)
                 && !NormalizedWords.of(whole).containsAll(NormalizedWords.of(first + last));
-        return isPartialName ? (first + " " + whole + " " + last).strip() : whole;
+        return isPartialName ? shortened((first + " " + whole + " " + last).strip()) : whole;
     }
 
     /** The column in which the name of that row begins; -1 if the table has none. */
@@ -158,6 +165,11 @@ public final class PersonColumns {
     }
 
     static String id(InputRow row, int column) {
-        return ID_WITH_DECIMALS.matcher(row.cell(column)).replaceFirst("$1");
+        return ID_WITH_DECIMALS.matcher(shortened(row.cell(column))).replaceFirst("$1");
+    }
+
+    /** An overlong name, id or team loses its middle. It does so in all tables, so they still fit each other. */
+    static String shortened(String text) {
+        return StringUtils.abbreviateMiddle(text, "...", CHARS_MAX);
     }
 }

@@ -8,7 +8,6 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How the gradebook file of a {@link LearningPlatform} is read and written. The defaults suit a file with only names and marks. */
@@ -88,9 +87,9 @@ public interface RosterFormat {
         return cell;
     }
 
-    /** The file that the platform imports. */
-    default String text(Stream<List<String>> rows) {
-        return rows.map(CsvLine::of).collect(Collectors.joining());
+    /** The text of the file that the platform imports, in pieces. */
+    default Stream<String> text(Stream<List<String>> rows) {
+        return rows.map(CsvLine::of);
     }
 
     /** Those columns in the table's order, and then that of the marks. */

@@ -7,7 +7,7 @@ import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public final class RowLearnerMatcher {
      */
     public List<InputRow> withoutUnknown(
             List<InputRow> rows, Predicate<InputRow> mayBeSkipped, UnknownNamePolicy unknown) {
-        Map<InputRow, NameMatch> matches = new HashMap<>();
+        Map<InputRow, NameMatch> matches = new IdentityHashMap<>();
         rows.forEach(row -> matches.put(row, match(row)));
         Set<Learner> withOwnRow = matches.values().stream()
                 .filter(NameMatch::isSure)
@@ -158,7 +158,8 @@ public final class RowLearnerMatcher {
                         Stream.of(row.cell(groupColumn)))
                 .flatMap(Function.identity())
                 .filter(cell -> !cell.isEmpty())
-                .findFirst();
+                .findFirst()
+                .map(PersonColumns::shortened);
     }
 
     /** @throws UsageError unless the row means exactly one learner */
@@ -210,7 +211,7 @@ public final class RowLearnerMatcher {
         String name = columns.name(row);
         List<Integer> ids = filledIds(row);
         if (name.isEmpty() && ids.isEmpty()) {
-            return NameMatch.of(List.of()).orTeam(roster.teams().named(row.cell(groupColumn)));
+            return NameMatch.of(List.of()).orTeam(roster.teams().named(PersonColumns.shortened(row.cell(groupColumn))));
         }
         NameMatch named = name.isEmpty() ? NameMatch.of(List.of()) : byName(name);
         List<List<Learner>> ownersOfIds = ids.stream()

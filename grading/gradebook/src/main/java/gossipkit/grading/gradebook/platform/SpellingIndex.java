@@ -1,12 +1,11 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.NearestNames;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -18,73 +17,87 @@ final class SpellingIndex {
 
     private static final int EDITS_MAX = 2;
 
-    /** Only this many letters of a word are compared, which limits the depth of the recursion. */
+    /** Longer words are left out, which limits the depth of the recursion. */
     private static final int LETTERS_MAX = 200;
 
-    private final Node forward = new Node(' ');
-    private final Node backward = new Node(' ');
+    private final Node forward;
+    private final Node backward;
 
-    private static final class Node {
-        private final char letter;
-        private final List<Node> children = new ArrayList<>();
-        private Optional<String> word = Optional.empty();
+    /**
+     * A node of a trie, as a range of the sorted words. Storing a node for each letter would take too much memory.
+     *
+     * @param depth how many letters all words of the range have in common
+     */
+    private record Node(List<String> words, int from, int to, int depth) {
 
-        Node(char letter) {
-            this.letter = letter;
+        static Node rootOf(Collection<String> words) {
+            List<String> sorted = words.stream()
+                    .filter(word -> word.length() <= LETTERS_MAX)
+                    .sorted()
+                    .distinct()
+                    .toList();
+            return new Node(sorted, 0, sorted.size(), 0);
         }
 
-        void add(String letters, String whole) {
-            Node node = this;
-            for (char next : letters.toCharArray()) {
-                node = node.child(next);
+        /** Finds the words below this node. The text up to {@code index} has led here, with that many edits. */
+        void collect(String text, int index, int edits, Consumer<String> found) {
+            if (from == to) {
+                return;
             }
-            node.word = Optional.of(whole);
+            if (index < text.length()) {
+                child(text.charAt(index)).collect(text, index + 1, edits, found);
+            } else if (words.get(from).length() == depth) {
+                found.accept(words.get(from));
+            }
+            if (edits < (index < text.length() / 2 ? 1 : EDITS_MAX)) {
+                collectWithEdit(text, index, edits + 1, found);
+            }
         }
 
-        private Node child(char next) {
-            for (Node child : children) {
-                if (child.letter == next) {
-                    return child;
+        /** The text has a letter too many here, or lacks a child's letter, or has another one in its place. */
+        private void collectWithEdit(String text, int index, int edits, Consumer<String> found) {
+            int nextIndex = Math.min(index + 1, text.length());
+            collect(text, nextIndex, edits, found);
+            int start = startOf(Character.MIN_VALUE);
+            while (start < to) {
+                Node child = child(words.get(start).charAt(depth));
+                child.collect(text, index, edits, found);
+                child.collect(text, nextIndex, edits, found);
+                start = child.to;
+            }
+        }
+
+        private Node child(char letter) {
+            return new Node(words, startOf(letter), startOf(letter + 1), depth + 1);
+        }
+
+        /** A binary search for the first word that goes on with that letter, or with a later one. */
+        private int startOf(int letter) {
+            int low = from;
+            int high = to;
+            while (low < high) {
+                int middle = (low + high) / 2;
+                String word = words.get(middle);
+                if (word.length() == depth || word.charAt(depth) < letter) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
                 }
             }
-            Node added = new Node(next);
-            children.add(added);
-            return added;
-        }
-
-        /** Adds the words below this node. The text up to {@code index} has led here, with that many edits. */
-        void collect(String text, int index, int edits, Set<String> found) {
-            boolean hasLetter = index < text.length();
-            boolean mayEdit = edits < (index < text.length() / 2 ? 1 : EDITS_MAX);
-            if (!hasLetter) {
-                word.ifPresent(found::add);
-            } else if (mayEdit) {
-                collect(text, index + 1, edits + 1, found);
-            }
-            for (Node child : children) {
-                if (hasLetter && child.letter == text.charAt(index)) {
-                    child.collect(text, index + 1, edits, found);
-                } else if (mayEdit) {
-                    // The text lacks the child's letter, or has another one in its place.
-                    child.collect(text, index, edits + 1, found);
-                    child.collect(text, Math.min(index + 1, text.length()), edits + 1, found);
-                }
-            }
+            return low;
         }
     }
 
-    void add(String word) {
-        String letters = StringUtils.left(word, LETTERS_MAX);
-        forward.add(letters, word);
-        backward.add(StringUtils.reverse(letters), word);
+    SpellingIndex(Collection<String> words) {
+        forward = Node.rootOf(words);
+        backward = Node.rootOf(words.stream().map(StringUtils::reverse).toList());
     }
 
     /** The candidates for {@link NearestNames#misspelt}. */
     SortedSet<String> near(String text) {
-        String letters = StringUtils.left(text, LETTERS_MAX);
         SortedSet<String> found = new TreeSet<>();
-        forward.collect(letters, 0, 0, found);
-        backward.collect(StringUtils.reverse(letters), 0, 0, found);
+        forward.collect(text, 0, 0, found::add);
+        backward.collect(StringUtils.reverse(text), 0, 0, word -> found.add(StringUtils.reverse(word)));
         return found;
     }
 }

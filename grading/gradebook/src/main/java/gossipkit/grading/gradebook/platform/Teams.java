@@ -1,6 +1,7 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.NormalizedWords;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +31,8 @@ public final class Teams {
     private final Map<Learner, Team> byMember = new HashMap<>();
     private final NameIndex<String> index = NameIndex.forTeams();
     private final Map<TeamSpelling, Set<String>> bySpelling = new HashMap<>();
-    private final Map<List<String>, SpellingIndex> lettersByLabels = new HashMap<>();
+    private final Map<List<String>, List<String>> lettersByLabels = new HashMap<>();
+    private final Map<List<String>, SpellingIndex> indexByLabels = new ConcurrentHashMap<>();
     private final Map<String, List<Team>> spelledLike = new ConcurrentHashMap<>();
     private final Set<String> labWords = new HashSet<>();
 
@@ -47,7 +49,7 @@ public final class Teams {
         TeamSpelling spelling = TeamSpelling.of(team.name);
         bySpelling.computeIfAbsent(spelling, first -> new LinkedHashSet<>()).add(key);
         lettersByLabels
-                .computeIfAbsent(spelling.labels(), first -> new SpellingIndex())
+                .computeIfAbsent(spelling.labels(), first -> new ArrayList<>())
                 .add(spelling.letters());
         team.members.add(member);
         byMember.put(member, team);
@@ -72,7 +74,9 @@ public final class Teams {
 
     private List<Team> findSpelledLike(String name) {
         TeamSpelling own = TeamSpelling.of(name);
-        return lettersByLabels.get(own.labels()).near(own.letters()).stream()
+        SpellingIndex spellings =
+                indexByLabels.computeIfAbsent(own.labels(), labels -> new SpellingIndex(lettersByLabels.get(labels)));
+        return spellings.near(own.letters()).stream()
                 .map(letters -> new TeamSpelling(letters, own.labels()))
                 .filter(own::resembles)
                 .flatMap(spelling -> bySpelling.get(spelling).stream())

@@ -3,11 +3,13 @@ package gossipkit.grading.gradebook.platform;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
@@ -31,11 +33,9 @@ final class TypoFinder {
                     .filter(form -> !form.isEmpty())
                     .forEach(form -> spellings.put(keyOf(form), form));
         }
-        for (String key : spellings.keySet()) {
-            keysByDigits
-                    .computeIfAbsent(StringUtils.getDigits(key), first -> new SpellingIndex())
-                    .add(key);
-        }
+        spellings.keySet().stream()
+                .collect(Collectors.groupingBy(StringUtils::getDigits))
+                .forEach((digits, keys) -> keysByDigits.put(digits, new SpellingIndex(keys)));
     }
 
     /** Compares the name with the whole roster, and allows for a typo in a number too. */
@@ -56,7 +56,7 @@ final class TypoFinder {
     }
 
     private SortedSet<String> near(String key, String digits) {
-        return keysByDigits.getOrDefault(digits, new SpellingIndex()).near(key);
+        return keysByDigits.getOrDefault(digits, new SpellingIndex(List.of())).near(key);
     }
 
     private Optional<String> nearest(String key, SortedSet<String> candidates) {

@@ -8,13 +8,13 @@ import java.util.Optional;
 /** One candidate for a table's cells: a text file split at one separator, or one sheet of a workbook. */
 final class CellGrid {
 
-    private static final int LINES_MAX = Table.ROWS_MAX + TableHeader.TITLE_LINES_MAX;
-
     private final String source;
     private final Optional<Character> separator;
     private final boolean isEncodingGuessed;
+    private final int rowsMax;
     private final List<Line> lines = new ArrayList<>();
     private Optional<UsageError> readError = Optional.empty();
+    private boolean isTooWide;
 
     /** @param number counted from 1, as an editor or a spreadsheet shows it */
     record Line(long number, List<String> cells) {
@@ -25,23 +25,25 @@ final class CellGrid {
     }
 
     /** {@code source} names the file and sheet in messages. A sheet has no separator. */
-    CellGrid(String source, Optional<Character> separator, boolean isEncodingGuessed) {
+    CellGrid(String source, Optional<Character> separator, boolean isEncodingGuessed, int rowsMax) {
         this.source = source;
         this.separator = separator;
         this.isEncodingGuessed = isEncodingGuessed;
+        this.rowsMax = rowsMax;
     }
 
     /** Adds a line, unless it is empty. Returns false if a limit is exceeded, and reading should stop. */
     boolean add(long number, List<String> cells) {
-        if (cells.size() > Table.COLUMNS_MAX) {
-            stop(new UsageError(place(number) + " has more than " + Table.COLUMNS_MAX + " columns: delete the others"));
-        } else {
-            List<String> trimmed = cells.stream().map(CellGrid::trimmed).toList();
-            if (!trimmed.stream().allMatch(String::isEmpty)) {
-                lines.add(new Line(number, trimmed));
-            }
+        // The start of a line that is too wide is kept, because it may show that this grid is the table.
+        List<String> trimmed =
+                cells.stream().limit(Table.COLUMNS_MAX).map(CellGrid::trimmed).toList();
+        if (!trimmed.stream().allMatch(String::isEmpty)) {
+            lines.add(new Line(number, new PackedCells(trimmed)));
         }
-        if (lines.size() > LINES_MAX) {
+        if (cells.size() > Table.COLUMNS_MAX) {
+            isTooWide = true;
+            stop(new UsageError(place(number) + " has more than " + Table.COLUMNS_MAX + " columns: delete the others"));
+        } else if (lines.size() > rowsMax + TableHeader.TITLE_LINES_MAX) {
             stop(tooLong());
         }
         return isComplete();
@@ -82,9 +84,17 @@ final class CellGrid {
         }
     }
 
+    boolean isTooWide() {
+        return isTooWide;
+    }
+
+    int rowsMax() {
+        return rowsMax;
+    }
+
     UsageError tooLong() {
-        return new UsageError(source + " has more than " + Table.ROWS_MAX
-                + " rows, which is the limit: keep only the rows of this cohort");
+        return new UsageError(
+                source + " has more than " + rowsMax + " rows, which is the limit: keep only the rows of this cohort");
     }
 
     String source() {

@@ -5,9 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ public final class Table {
     private final TableHeader header;
     private final TableLayout layout;
     private final List<String> keys;
+    private final Map<String, List<Integer>> indexesByKey;
     private final List<Integer> numberColumns;
     private final List<Integer> sentenceColumns;
     private final List<InputRow> rows;
@@ -33,23 +36,23 @@ public final class Table {
         this.header = header;
         this.layout = layout;
         this.keys = header.keys();
+        this.indexesByKey = IntStream.range(0, keys.size()).boxed().collect(Collectors.groupingBy(keys::get));
         this.numberColumns = valueColumns(Column.Kind.NUMBER);
         this.sentenceColumns = valueColumns(Column.Kind.SENTENCE);
-        header.grid().requireComplete();
         this.rows = header.grid().lines().stream()
                 .skip(header.index() + 1L)
                 // Files that were joined repeat their header.
                 .filter(line -> !line.cells().equals(header.names()))
                 .map(this::checkedRow)
                 .toList();
-        if (rows.size() > ROWS_MAX) {
+        if (rows.size() > header.grid().rowsMax()) {
             throw header.grid().tooLong();
         }
     }
 
     /** Warns of a guessed encoding or no rows. Throws a {@link UsageError} for a bad file, size or layout. */
     public static Table read(Path file, TableLayout layout, Consumer<String> warnings) {
-        Table table = new Table(TableHeader.find(TableFile.grids(file, warnings), layout), layout);
+        Table table = new Table(TableHeader.find(TableFile.grids(file, SizeLimit.OF_INPUT, warnings), layout), layout);
         if (table.rows.isEmpty() && !layout.values().isEmpty()) {
             warnings.accept(table.source() + " has no rows");
         }
@@ -60,7 +63,9 @@ public final class Table {
     public static List<List<String>> cellsOf(Path file, String... names) {
         List<Column> columns = Stream.of(names).map(Column::text).toList();
         Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
-        Table table = read(file, TableLayout.of(List.of(columns.get(0)), values), warning -> {});
+        TableLayout layout = TableLayout.of(List.of(columns.get(0)), values);
+        List<CellGrid> grids = TableFile.grids(file, SizeLimit.OF_RESULTS, warning -> {});
+        Table table = new Table(TableHeader.find(grids, layout), layout);
         List<Integer> indexes = columns.stream().map(table::indexOf).toList();
         return table.rows.stream()
                 .map(row -> indexes.stream().map(row::cell).toList())
@@ -134,9 +139,7 @@ public final class Table {
     /** The indexes, from 0, of all headers that name the column, with the preferred name first. */
     public List<Integer> indexesOf(Column column) {
         return column.keys().stream()
-                .flatMap(key -> IntStream.range(0, keys.size())
-                        .filter(index -> keys.get(index).equals(key))
-                        .boxed())
+                .flatMap(key -> indexesByKey.getOrDefault(key, List.of()).stream())
                 .toList();
     }
 
@@ -154,17 +157,18 @@ public final class Table {
         return found.isEmpty() ? -1 : found.get(0);
     }
 
-    /** The cells of the header, and then those of each row. */
-    public Stream<List<String>> lines() {
-        return Stream.concat(Stream.of(header()), rows().stream().map(InputRow::cells));
-    }
-
     /** The number of columns, up to the last one that is not empty. */
     public int width() {
-        return lines().flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
-                        .filter(count -> !cells.get(count - 1).isEmpty()))
-                .max()
-                .orElse(0);
+        return rows.stream().mapToInt(row -> widthOf(row.cells())).reduce(widthOf(header()), Math::max);
+    }
+
+    /** The number of cells, up to the last one that is not empty. */
+    static int widthOf(List<String> cells) {
+        int width = cells.size();
+        while (width > 0 && cells.get(width - 1).isEmpty()) {
+            width--;
+        }
+        return width;
     }
 
     private List<Integer> valueColumns(Column.Kind kind) {
@@ -186,8 +190,10 @@ public final class Table {
             numberColumns.forEach(column -> requireNoDecimalComma(row, column));
         }
         int width = header().size();
-        List<String> surplus = line.cells().stream()
-                .skip(width)
+        List<String> surplus = line
+                .cells()
+                .subList(Math.min(width, line.cells().size()), line.cells().size())
+                .stream()
                 .filter(cell -> !cell.isEmpty())
                 .toList();
         if (surplus.isEmpty()) {

@@ -22,7 +22,6 @@ final class TableFile {
 
     static final String HOW_TO_SAVE = "save it as \"CSV UTF-8\" or as .xlsx";
 
-    private static final int BYTES_MAX = 20_000_000;
     private static final int EXAMPLE_CHARS_MAX = 40;
     private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]*");
 
@@ -35,10 +34,12 @@ final class TableFile {
     private TableFile() {}
 
     /** Returns at least one grid. Throws a {@link UsageError} if the file cannot be read, or is no table. */
-    static List<CellGrid> grids(Path file, Consumer<String> warnings) {
+    static List<CellGrid> grids(Path file, SizeLimit limit, Consumer<String> warnings) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         byte[] bytes = TextFile.bytes(
-                file, BYTES_MAX, "is larger than 20 MB, which is the limit: keep only the rows of this cohort");
+                file,
+                limit.bytes(),
+                "is larger than " + limit.megabytes() + " MB, which is the limit: keep only the rows of this cohort");
         String start = new String(bytes, 0, Math.min(bytes.length, ZIP_MAGIC.length()), StandardCharsets.ISO_8859_1);
         if (start.equals(ZIP_MAGIC)) {
             return Workbook.sheets(name, bytes);
@@ -53,7 +54,7 @@ final class TableFile {
         // The first separator is always tried, so that a table of one column gets a grid.
         return SEPARATORS.stream()
                 .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
-                .map(separator -> split(name, table, separator, isGuessed))
+                .map(separator -> split(table, new CellGrid(name, Optional.of(separator), isGuessed, limit.rows())))
                 .toList();
     }
 
@@ -80,16 +81,17 @@ final class TableFile {
         return guessed;
     }
 
-    private static CellGrid split(String name, String text, char separator, boolean isGuessed) {
+    /** Fills the grid, and returns it. */
+    private static CellGrid split(String text, CellGrid grid) {
+        char separator = grid.separator().orElseThrow();
         CSVFormat format = CSVFormat.DEFAULT
                 .builder()
                 .setDelimiter(separator)
                 .setIgnoreSurroundingSpaces(true)
                 .setIgnoreEmptyLines(false)
                 .get();
-        CellGrid grid = new CellGrid(name, Optional.of(separator), isGuessed);
         long line = 1;
-        try (CSVParser parser = CSVParser.parse(text, format)) {
+        try (CSVParser parser = CSVParser.parse(upToColumnLimit(text, separator), format)) {
             for (CSVRecord cells : parser) {
                 if (!grid.add(line, cells.toList())) {
                     break;
@@ -101,5 +103,28 @@ final class TableFile {
                     + " Put quotes around the whole cell, and double each quote inside it"));
         }
         return grid;
+    }
+
+    /** Ends the text where a line gets too many cells. The parser has no such limit, and holds a whole line at once. */
+    private static String upToColumnLimit(String text, char separator) {
+        int cells = 1;
+        boolean isQuoted = false;
+        // A quote after other text of its cell is an ordinary character.
+        boolean isPlainCell = false;
+        for (int index = 0; index < text.length(); index++) {
+            char next = text.charAt(index);
+            if (isQuoted || next == '"' && !isPlainCell) {
+                isQuoted ^= next == '"';
+            } else if (next == separator || next == '\n' || next == '\r') {
+                cells = next == separator ? cells + 1 : 1;
+                isPlainCell = false;
+            } else {
+                isPlainCell |= !Character.isWhitespace(next);
+            }
+            if (cells > Table.COLUMNS_MAX) {
+                return text.substring(0, index + 1);
+            }
+        }
+        return text;
     }
 }

@@ -22,6 +22,9 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
 
     private static final int QUOTE_CHARS_MAX = 200;
 
+    /** A longer cell names no column, and would be slow to normalise. */
+    private static final int NAME_CHARS_MAX = 1_000;
+
     /** Finds the line, in all grids, that names most of the layout. Refuses a missing column or an unclear sheet. */
     static TableHeader find(List<CellGrid> grids, TableLayout layout) {
         List<TableHeader> found =
@@ -34,6 +37,7 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
                 .map(TableHeader::grid)
                 .toList());
         TableHeader best = Collections.max(found, byColumns(layout).thenComparing(header -> header.names.size()));
+        best.grid.requireComplete();
         List<Column> missing = layout.missingIn(best.keys());
         if (!missing.isEmpty()) {
             throw new UsageError(best.place() + ": there is no column \""
@@ -44,8 +48,8 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
 
     private static Optional<TableHeader> bestOf(CellGrid grid, TableLayout layout) {
         return IntStream.range(0, Math.min(grid.lines().size(), TITLE_LINES_MAX))
-                .mapToObj(index ->
-                        new TableHeader(grid, index, grid.lines().get(index).cells()))
+                .mapToObj(index -> new TableHeader(
+                        grid, index, List.copyOf(grid.lines().get(index).cells())))
                 .filter(header -> layout.columnsNamedIn(header.keys()) > 0)
                 .max(byColumns(layout));
     }
@@ -56,20 +60,24 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
                 .thenComparing(header -> layout.columnsNamedIn(header.keys()));
     }
 
-    /** Without a header, the correct separator is the one that puts fitting values into the most rows. */
+    /** Without a header, the correct separator is the one that puts fitting values into the most rows. If none does, the limit of columns may have hidden the header. */
     private static TableHeader assumeDefaultHeader(List<CellGrid> grids, TableLayout layout) {
         if (layout.values().isEmpty()) {
             throw noHeader(
                     Collections.max(
-                            grids, Comparator.comparing(grid -> grid.lines().size())),
+                            grids,
+                            Comparator.comparing(CellGrid::isTooWide)
+                                    .thenComparing(grid -> grid.lines().size())),
                     layout);
         }
         requireOneSheet(grids);
         CellGrid best = Collections.max(
                 grids,
                 Comparator.comparing((CellGrid grid) -> countFittingLines(grid, layout))
+                        .thenComparing(grid -> grid.isTooWide() && countFittingLines(grid, layout) == 0)
                         .thenComparing(CellGrid::isComplete)
                         .thenComparing(TableHeader::firstColumnChars, Comparator.reverseOrder()));
+        best.requireComplete();
         List<String> names = new ArrayList<>(Collections.nCopies(emptyLeftColumns(best), ""));
         names.addAll(layout.defaultHeader());
         return new TableHeader(best, -1, names);
@@ -125,7 +133,9 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
     }
 
     List<String> keys() {
-        return names.stream().limit(Table.COLUMNS_MAX).map(NormalizedWords::key).toList();
+        return names.stream()
+                .map(name -> name.length() > NAME_CHARS_MAX ? name : NormalizedWords.key(name))
+                .toList();
     }
 
     String place() {

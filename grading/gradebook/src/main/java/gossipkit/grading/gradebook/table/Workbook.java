@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -31,6 +32,7 @@ final class Workbook {
 
     private static final int UNPACKED_BYTES_MAX = 50_000_000;
     private static final int CELLS_MAX = 5_000_000;
+    private static final int EXCEL_COLUMNS = 16_384;
     private static final int SHEET_NAME_CHARS_MAX = 40;
     private static final int EXPONENT_MAX = 100;
 
@@ -40,6 +42,8 @@ final class Workbook {
     /** Such a cell is refused, because the library would allocate all cells to its left. */
     private static final Pattern CELL_BEYOND_ZZZ = Pattern.compile("<(\\w+:)?c\\s[^<>]*\\br\\s*=\\s*[\"'][^\"'\\d]{4}");
 
+    private static final Pattern ROW_OR_CELL = Pattern.compile("<(?:\\w++:)?(row|c)[\\s/>]");
+
     /** Parts of a number format that are printed as they are, or only set a colour. */
     private static final Pattern FORMAT_LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
 
@@ -47,6 +51,7 @@ final class Workbook {
 
     private final String file;
     private int cellsRead;
+    private long charsRead;
 
     private Workbook(String file) {
         this.file = file;
@@ -80,14 +85,23 @@ final class Workbook {
                     if (left < 0) {
                         throw tooLarge("50 MB when unpacked");
                     }
-                    if (CELL_BEYOND_ZZZ
-                            .matcher(new String(part, StandardCharsets.ISO_8859_1))
-                            .find()) {
+                    String xml = new String(part, StandardCharsets.ISO_8859_1);
+                    if (CELL_BEYOND_ZZZ.matcher(xml).find() || hasOverfullRow(xml)) {
                         throw tooLarge(Table.COLUMNS_MAX + " columns");
                     }
                 }
             }
         }
+    }
+
+    /** The library holds all cells of a row at once. A cell need not have an address. */
+    private static boolean hasOverfullRow(String xml) {
+        Matcher tags = ROW_OR_CELL.matcher(xml);
+        int cells = 0;
+        while (cells <= EXCEL_COLUMNS && tags.find()) {
+            cells = tags.group(1).equals("row") ? 0 : cells + 1;
+        }
+        return cells > EXCEL_COLUMNS;
     }
 
     private List<CellGrid> read(byte[] bytes) throws IOException {
@@ -111,7 +125,7 @@ final class Workbook {
 
     private CellGrid read(Sheet sheet) throws IOException {
         String name = Harmless.part(sheet.getName(), SHEET_NAME_CHARS_MAX);
-        CellGrid grid = new CellGrid(file + ", sheet \"" + name + "\"", Optional.empty(), false);
+        CellGrid grid = new CellGrid(file + ", sheet \"" + name + "\"", Optional.empty(), false, Table.ROWS_MAX);
         try (Stream<org.dhatim.fastexcel.reader.Row> rows = sheet.openStream()) {
             Iterator<org.dhatim.fastexcel.reader.Row> each = rows.iterator();
             boolean more = true;
@@ -129,12 +143,13 @@ final class Workbook {
         if (cellsRead > CELLS_MAX) {
             throw tooLarge(CELLS_MAX + " cells");
         }
-        // A row that was coloured as a whole may have empty cells up to the last column.
-        int end = texts.size();
-        while (end > 0 && texts.get(end - 1).isEmpty()) {
-            end--;
+        // A workbook stores a repeated text only once.
+        charsRead += texts.stream().mapToLong(String::length).sum();
+        if (charsRead > UNPACKED_BYTES_MAX) {
+            throw tooLarge("50 MB when unpacked");
         }
-        return texts.subList(0, end);
+        // A row that was coloured as a whole may have empty cells up to the last column.
+        return texts.subList(0, Table.widthOf(texts));
     }
 
     private static String text(Cell cell) {

@@ -76,8 +76,7 @@ class UnknownRowsTest {
                         .collect(Collectors.joining()))
                 .limit(400)
                 .toList();
-        SpellingIndex index = new SpellingIndex();
-        words.forEach(index::add);
+        SpellingIndex index = new SpellingIndex(words);
 
         for (String typed : words) {
             assertThat(index.near(typed))

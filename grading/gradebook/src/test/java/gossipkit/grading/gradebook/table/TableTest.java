@@ -138,6 +138,61 @@ class TableTest {
         assertRefused((full + "Kurt,1,a").getBytes(StandardCharsets.UTF_8), "has more than 20000 rows");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,points,reason,#",
+                "#,name,points,reason",
+                "name,#,points,reason",
+                "Title~name,points,reason~Emmy,1,a,#",
+                "Emmy,1,a,#",
+                "Emmy,1,5\" disk,#"
+            })
+    void tooManyColumnsAreRefusedForTheirNumber(String lines) {
+        String text = lines.replace('~', '\n').replace("#", "x,".repeat(2_100) + "x") + "\n";
+        TableLayout withHeader = TableLayout.of(List.of(NAME));
+
+        for (String separator : List.of(",", ";", "\t", "|")) {
+            assertRefused(text.replace(",", separator).getBytes(StandardCharsets.UTF_8), "more than 2000 columns");
+            assertThatThrownBy(() -> Table.read(folder.resolve("table"), withHeader, warnings::add))
+                    .hasMessageContaining("more than 2000 columns");
+        }
+    }
+
+    @Test
+    void theLimitOfColumnsIsExact() throws IOException {
+        String full = "name,points,reason" + ",x".repeat(Table.COLUMNS_MAX - 3);
+
+        assertThat(read(full.getBytes(StandardCharsets.UTF_8)).width()).isEqualTo(Table.COLUMNS_MAX);
+        assertRefused((full + ",x").getBytes(StandardCharsets.UTF_8), "line 1 has more than 2000 columns");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "name,points,reason\n"})
+    void separatorsInsideACellAreNoColumns(String header) throws IOException {
+        String commas = "a,".repeat(3_000);
+        String semicolons = "a;".repeat(3_000);
+        String text = header + "Emmy,1, \"\"\"\n" + commas + "\"\nKurt,2," + semicolons;
+
+        assertThat(rows(text.getBytes(StandardCharsets.UTF_8)))
+                .containsExactly("Emmy/1/\"\n" + commas, "Kurt/2/" + semicolons);
+    }
+
+    @Test
+    void aTableOfResultsMayExceedTheLimitsOfInputs() throws IOException {
+        String row = "Emmy," + "a".repeat(1_000) + "\n";
+        Path file = Files.writeString(folder.resolve("table"), "name,remark\n" + row.repeat(Table.ROWS_MAX + 1));
+
+        assertThat(Table.cellsOf(file, "name", "remark")).hasSize(Table.ROWS_MAX + 1);
+    }
+
+    @Test
+    void aSheetWithTooManyColumnsIsNotPassedOverForAnother() {
+        String wide = Workbooks.xml(List.of(HEADER)).replace("</row>", "<c r=\"CCC1\"><v>1</v></c></row>");
+
+        assertRefused(Workbooks.ofSheets(Workbooks.xml(List.of(List.of("Notes"))), wide), "more than 2000 columns");
+    }
+
     @Test
     void aWorkbookIsReadFromTheSheetThatHasTheTable() throws IOException {
         String notes = Workbooks.xml(List.of(List.of("Notes"), List.of("name", "room")));
@@ -169,6 +224,9 @@ class TableTest {
         assertRefused(Workbooks.ofSheets(" ".repeat(50_000_001)), "50 MB when unpacked");
         assertRefused(Workbooks.ofSheets("<row r=\"1\"><c r=\"ZZZZZZ1\"><v>1</v></c></row>"), "2000 columns");
         assertRefused(Workbooks.ofSheets("<row><c r=\"XFD1\"/></row>".repeat(400)), "5000000 cells");
+        assertRefused(Workbooks.ofSheets("<row>" + "<c/>".repeat(20_000) + "</row>"), "2000 columns");
+        String longNumbers = "<row>" + "<c><v>1e99</v></c>".repeat(1_000) + "</row>";
+        assertRefused(Workbooks.ofSheets(longNumbers.repeat(501)), "50 MB when unpacked");
     }
 
     @Test
