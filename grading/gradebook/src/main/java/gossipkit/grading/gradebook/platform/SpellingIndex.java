@@ -17,8 +17,8 @@ final class SpellingIndex {
 
     private static final int EDITS_MAX = 2;
 
-    /** Longer words are left out, which limits the depth of the recursion. */
-    private static final int LETTERS_MAX = 200;
+    /** Longer words are left out: the time to find one grows with the square of its length. */
+    private static final int LETTERS_MAX = 64;
 
     private final Node forward;
     private final Node backward;
