@@ -36,6 +36,7 @@ class LargeTablesTest {
     }
 
     @Test
+    @Tag("weekly")
     void aRosterMayHaveAWideHeaderAboveShortRows() throws Exception {
         String roster = table("Login" + ",Quiz".repeat(1_999), row -> "u" + row + ",Ω" + "x".repeat(900));
 
@@ -43,12 +44,14 @@ class LargeTablesTest {
     }
 
     @Test
+    @Tag("weekly")
     void oneCellMayFillTheFileWithOtherSeparators() throws Exception {
         assertThat(summary("Login,Note\nu1," + "a;b|".repeat(4_900_000), NO_ADJUSTMENTS))
                 .contains(MARKED);
     }
 
     @Test
+    @Tag("weekly")
     void namesAndTeamsMayBeLongWhileTheKitLooksForATypo() throws Exception {
         String roster = table("Login,Name,Group", row -> "u" + row + "," + words(12, 35) + "," + words(100, 4));
 
@@ -56,6 +59,7 @@ class LargeTablesTest {
     }
 
     @Test
+    @Tag("weekly")
     void eachColumnMayHoldAnId() throws Exception {
         String roster = table(
                 "Login" + ",SID".repeat(180),
@@ -65,6 +69,7 @@ class LargeTablesTest {
     }
 
     @Test
+    @Tag("weekly")
     void adjustmentsMayHaveMillionsOfIgnoredValues() throws Exception {
         String adjustments =
                 table("name,points,reason" + ",".repeat(480), row -> "u" + row + ",1,bonus" + ",1".repeat(480));
