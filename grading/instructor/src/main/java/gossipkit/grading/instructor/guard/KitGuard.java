@@ -20,7 +20,7 @@ public final class KitGuard {
 
     /** @throws UsageError if the code of those labs' checks or API types, or of what all labs share, has changed */
     public static void requireUnedited(KitFolder kit, List<Lab> labs) {
-        if (!kit.isInstalled() || labs.stream().allMatch(Lab::isImported)) {
+        if (!kit.isInstalled()) {
             return;
         }
         String otherLabs = Labs.namesOfKit().stream()
