@@ -9,6 +9,7 @@ import gossipkit.grading.core.search.Subject;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +31,11 @@ record Placed(String resource, String path) {
             Pattern.compile("(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)"
                     + LabName.REGEX + "|(?<=labs=\"|only=\")[a-z0-9 -]+" + "|\\d+(?=( minutes)? # set by)");
 
+    /** A workflow states a checksum of all its other text, so that an edit of a filled-in value shows too. */
+    private static final Pattern OWN_CHECKSUM = Pattern.compile("(?<=Checksum: )\\S+");
+
+    private static final int OWN_CHECKSUM_CHARS = 12;
+
     private static final Pattern ONLY = Pattern.compile("(?<=only=\")" + LabName.REGEX);
 
     /**
@@ -42,7 +48,7 @@ record Placed(String resource, String path) {
     }
 
     String text(Lab lab, GradedLabs all) {
-        return Resource.text(Placed.class, resource)
+        String filled = Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
                 .replace("@labs@", String.join(" ", all.names()))
                 .replace("@minutes@", Long.toString(Math.max(MINUTES_MIN, all.minutes())))
@@ -51,11 +57,24 @@ record Placed(String resource, String path) {
                 .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))
                 .replace("@lab@", lab.id())
                 .replace("@subject@", Subject.Starter.argumentFor(lab));
+        return filled.replace("@checksum@", ownChecksum(filled));
     }
 
     /** Whether a release of the kit wrote that file, for any lab, and nobody has edited it. */
     static boolean recognises(Path file) {
-        return Resource.text(Placed.class, "checksums.txt").contains(checksum(TextFile.read(file)));
+        return matchesOwnChecksum(file)
+                || Resource.text(Placed.class, "checksums.txt").contains(checksum(TextFile.read(file)));
+    }
+
+    static boolean matchesOwnChecksum(Path file) {
+        String text = TextFile.read(file);
+        Matcher stated = OWN_CHECKSUM.matcher(text);
+        return stated.find() && stated.group().equals(ownChecksum(text));
+    }
+
+    private static String ownChecksum(String text) {
+        String rest = OWN_CHECKSUM.matcher(text.replace("\r", "")).replaceFirst("");
+        return new Sha256().add(rest).hex().substring(0, OWN_CHECKSUM_CHARS);
     }
 
     /** The lab to which a written workflow is limited, if any. */

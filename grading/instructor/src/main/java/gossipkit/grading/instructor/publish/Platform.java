@@ -137,7 +137,7 @@ public enum Platform {
         for (Platform platform : List.of(GITHUB, GITLAB)) {
             String path = platform.files.get(0).path();
             Path file = handout.resolve(path);
-            if (Files.isRegularFile(file) && Placed.recognises(file)) {
+            if (Files.isRegularFile(file) && Placed.matchesOwnChecksum(file)) {
                 platform.writeFiles(handout, Labs.flagship(), Placed.onlyLabOf(file));
                 renewed.add(path);
             }

@@ -53,6 +53,24 @@ class PlatformTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "GITHUB, .github/workflows/grade.yml, java-version: 17, java-version: 21",
+        "GITHUB, .github/workflows/grade.yml, timeout-minutes: \\d+, timeout-minutes: 10",
+        "GITLAB, .gitlab-ci.yml, temurin:17, temurin:21",
+        "GITLAB, .gitlab-ci.yml, only=\"\", only=\"sets\""
+    })
+    void anEditOfAFilledInValueStays(Platform platform, String path, String before, String after) throws IOException {
+        write(platform);
+        Path file = out.resolve(path);
+        String edited = Files.readString(file).replaceFirst(before, after);
+        Files.writeString(file, edited);
+
+        assertThat(Platform.renewWorkflows(out)).isEmpty();
+        assertThatThrownBy(() -> write(platform)).hasMessageContaining("was edited");
+        assertThat(file).hasContent(edited);
+    }
+
+    @ParameterizedTest
     @EnumSource(Platform.class)
     void eachTemplateHasItsChecksum(Platform platform) throws IOException {
         platform.writeFiles(out, Labs.of("seal"));

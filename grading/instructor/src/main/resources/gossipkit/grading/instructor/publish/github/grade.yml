@@ -1,4 +1,5 @@
 # GitHub Actions: grades each lab that the learner has begun, at each push. The job passes if all of these pass.
+# The kit replaces this file only if you have not edited it. Checksum: @checksum@
 name: grade
 
 on:

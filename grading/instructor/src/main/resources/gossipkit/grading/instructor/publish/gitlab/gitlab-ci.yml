@@ -1,5 +1,6 @@
 # GitLab: grades each lab that the learner has begun, at each push. The job passes if all of these pass.
 # Learners run their own code in their own repository, so there are no secrets to protect.
+# The kit replaces this file only if you have not edited it. Checksum: @checksum@
 grade:
   image: eclipse-temurin:@java@
   timeout: @minutes@ minutes # set by kit package
