@@ -125,7 +125,7 @@ final class KeptOptions {
             lastRun.names().forEach(unknownNames::addFitted);
         }
         if (given.isEmpty()) {
-            kept.ifPresent(file -> requireSameAsOrigin(option, file));
+            kept.filter(any -> hasOrigin(option)).ifPresent(file -> compareWithOrigin(option, file));
             kept.ifPresent(file -> announceReuse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
         }
@@ -142,14 +142,18 @@ final class KeptOptions {
             throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
         }
         filesToDrop.addAll(names);
-        // A saved roster gives no files to upload, so it may be older than the one that was downloaded last.
-        if (!option.equals("roster")) {
+        if (hasOrigin(option)) {
             put(OptionsFolder.originOf(option), pathFromResults(file));
         }
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfLoss(option, layout, earlier -> droppedRows(earlier, table));
         }
         return Optional.of(table);
+    }
+
+    /** A saved roster gives no files to upload, so it may be older than the one that was downloaded last. */
+    private static boolean hasOrigin(String option) {
+        return !option.equals("roster");
     }
 
     /** Relative where possible, so that the results folder and its tables can move together. */
@@ -160,12 +164,15 @@ final class KeptOptions {
     }
 
     /** The kit cannot tell whether an edited table is meant for these marks, or for another lab. */
-    private void requireSameAsOrigin(String option, Path copy) {
+    private void compareWithOrigin(String option, Path copy) {
         Optional<Path> origin = text(OptionsFolder.originOf(option))
                 .map(path -> out().resolve(path).normalize())
                 .filter(Files::isRegularFile);
         try {
-            if (origin.isPresent() && Files.mismatch(origin.get(), copy) >= 0) {
+            if (origin.isEmpty() || Files.isSameFile(origin.get(), copy)) {
+                warn("the kit cannot find the original of " + copy + ". If you have edited that, give it again with --"
+                        + option);
+            } else if (Files.mismatch(origin.get(), copy) >= 0) {
                 throw new UsageError("nothing written: " + origin.get() + " differs from its saved copy " + copy
                         + ". Name the one that counts with --" + option + ", or add --forget " + option);
             }

@@ -183,8 +183,11 @@ class FinalMarkTest {
         Files.delete(desk.write("late.csv", ""));
 
         desk.run(80, "--adjust=" + desk.out("terms/adjust.csv"));
-        desk.run(80);
 
+        assertThat(desk.run(80))
+                .contains(
+                        "cannot find the original of " + desk.out("terms/adjust.csv"),
+                        "cannot find the original of " + desk.out("terms/late.csv"));
         assertThat(desk.account()).first().asString().startsWith("final mark: 71.0");
     }
 
