@@ -25,7 +25,7 @@ up_to_date() {
 
 check_tools() {
   check_java_once
-  command -v mvn >/dev/null || fail "no mvn found: install Maven 3.8 or newer$(with_installer maven maven maven)"
+  command -v mvn >/dev/null || fail "no mvn found: install Maven 3.10 or newer"
 }
 
 # Its maker died. Moved away before it is deleted: only one of several who wait succeeds. And it may be a newer lock by

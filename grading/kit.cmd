@@ -86,16 +86,16 @@ exit /b 0
 "%java%" -version >nul 2>&1
 if "%errorlevel%"=="0" goto check_version
 if defined tuning goto refuses_options
->&2 echo kit: no java found, or it does not start: install a JDK, 17 or newer, or set JAVA_HOME to one
+>&2 echo kit: no java found, or it does not start: install a JDK, 25 or newer, or set JAVA_HOME to one
 exit /b 1
 
 :refuses_options
->&2 echo kit: Java does not start: change or remove%tuning%, or install a JDK, 17 or newer
+>&2 echo kit: Java does not start: change or remove%tuning%, or install a JDK, 25 or newer
 exit /b 1
 
 :check_version
-rem Only a JDK has this module, and only Java 17 and newer know this option.
-"%java%" --enable-native-access=ALL-UNNAMED --describe-module jdk.compiler >nul 2>&1
+rem Only a JDK has this module, and only Java 25 and newer know this option.
+"%java%" -XX:-UseCompactObjectHeaders --describe-module jdk.compiler >nul 2>&1
 if "%errorlevel%"=="0" exit /b 0
->&2 echo kit: "%java%" is older than Java 17, or has no compiler: install a JDK, 17 or newer, and set JAVA_HOME to it
+>&2 echo kit: "%java%" is older than Java 25, or has no compiler: install a JDK, 25 or newer, and set JAVA_HOME to it
 exit /b 1

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # The last report, to compare with, and the results of labs that have not changed.
       - uses: actions/cache@v5

@@ -45,7 +45,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       # The same sources and JDK give the same zip as the one that was tested.
       - run: mvn -B -ntp package -DskipTests
       - name: Attach the zip and its checksum

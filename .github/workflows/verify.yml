@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: sudo .ci/prepare-runner
       # The runner has no Wine, so this skips .ci/windows-walk. The job "laptop" uses the kit on Windows itself.
@@ -28,22 +28,6 @@ jobs:
         env:
           GOSSIPKIT_AGENTS: required
           GOSSIPKIT_BROWSER: required
-
-  # Lint and the long tests run only on JDK 17.
-  jdk-25:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - run: sudo .ci/prepare-runner
-      - run: mvn -B -ntp verify
 
   # The unit tests, and the launcher in the shell that learners have. Tests that need Linux skip by themselves.
   laptop:
@@ -53,7 +37,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-2025, macos-26]
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -61,7 +44,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - name: Use the kit in cmd
         if: runner.os == 'Windows'

@@ -67,9 +67,6 @@ final class ProtocolCall {
 
     /** The crash to throw; what is the JVM's own business, and not the protocol's, is thrown as it is. */
     private static ProtocolCrash crash(Node node, String call, Throwable thrown) {
-        if (thrown instanceof ThreadDeath death) {
-            throw death;
-        }
         if (thrown instanceof VirtualMachineError error && !(thrown instanceof StackOverflowError)) {
             throw error;
         }

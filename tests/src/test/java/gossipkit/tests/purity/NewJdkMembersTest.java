@@ -1,7 +1,6 @@
 package gossipkit.tests.purity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +25,6 @@ class NewJdkMembersTest {
 
     @Test
     void eachMemberSinceJava17IsJudgedAndTheGateAgrees() throws IOException {
-        assumeTrue(Runtime.version().feature() > BASELINE, "this JDK has no newer members");
         readVerdicts();
         Set<JdkMember> added =
                 new HashSet<>(JdkMember.ofRelease(Runtime.version().feature()));

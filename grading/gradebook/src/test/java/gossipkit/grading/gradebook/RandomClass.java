@@ -67,7 +67,7 @@ final class RandomClass {
         handIn();
     }
 
-    /** In the C locale, Java 17 cannot name a file beyond ASCII. */
+    /** In the C locale, Java cannot name a file beyond ASCII. */
     private static List<String> usable(String... names) {
         Charset ofFiles = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
         return Stream.of(names).filter(ofFiles.newEncoder()::canEncode).toList();

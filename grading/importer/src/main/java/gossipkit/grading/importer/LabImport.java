@@ -61,7 +61,6 @@ public final class LabImport {
         this.release = new JavaSetting(course.settings().toString(), settings).of(lab);
         this.passMark = new TestsOnlyPassMark(course, estimator);
         this.progress = progress;
-        release.requireAvailable();
     }
 
     /** Imports the exercise, and returns a summary for the user. After a {@link UsageError}, nothing is written. */

@@ -1,11 +1,9 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.ThisJava;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.Box;
 import gossipkit.grading.core.sandbox.DockerContainer;
 import gossipkit.grading.core.submission.KitFolder;
@@ -85,13 +83,10 @@ final class MachineCheckup {
 
     private void checkJava() {
         boolean compiler = ModuleLayer.boot().findModule("jdk.compiler").isPresent();
-        JavaRelease release = Labs.java().newest();
-        boolean usable = compiler && release.isAvailable();
-        String ofCourse = release == JavaRelease.DEFAULT ? "" : "; the course uses Java " + release.number();
         String jdk = Runtime.version() + " in " + ThisJava.home();
-        addRow("JDK", usable, true, jdk + (compiler ? ofCourse : " has no compiler"));
-        if (!usable) {
-            advice.add("For a compiler: install a JDK, " + release.number() + " or newer, and set JAVA_HOME to it");
+        addRow("JDK", compiler, true, jdk + (compiler ? "" : " has no compiler"));
+        if (!compiler) {
+            advice.add("For a compiler: install a JDK, 25 or newer, and set JAVA_HOME to it");
         }
     }
 

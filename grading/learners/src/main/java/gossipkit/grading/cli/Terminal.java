@@ -53,15 +53,9 @@ public final class Terminal {
         return command.commandLine().getColorScheme().ansi() == Ansi.ON || hasTerminal();
     }
 
-    /** Java 22 to 24 have a console even if the streams are redirected. */
     static boolean hasTerminal() {
         Console console = System.console();
-        try {
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException beforeJava22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     /** Colours where picocli sees a terminal that shows them, and nobody has asked for none. */

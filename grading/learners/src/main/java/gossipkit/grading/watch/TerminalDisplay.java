@@ -81,13 +81,13 @@ public final class TerminalDisplay implements Display {
             // The terminal has moved what stood there, each in its own way.
             lines.clear();
         }
-        lines.resize(terminal.getHeight(), terminal.getWidth());
+        lines.resize(terminal.getSize());
         lines.update(fitting(standing), 0);
     }
 
     private List<AttributedString> fitting(Standing standing) {
         return screen.lines(standing, terminal.getSize()).stream()
-                .map(line -> AttributedString.fromAnsi(line).columnSubSequence(0, terminal.getWidth()))
+                .map(line -> AttributedString.fromAnsi(line).columnSubSequence(0, terminal.getColumns()))
                 // The display removes what does not fit.
                 .collect(Collectors.toCollection(ArrayList::new));
     }

@@ -27,7 +27,7 @@ class LowWindowTest {
 
         for (CheckReport check : standing.grades().failures()) {
             for (String hint : check.hints()) {
-                List<String> lines = new Screen("exercise", Paint.PLAIN).lines(standing, new Size(80, 24));
+                List<String> lines = new Screen("exercise", Paint.PLAIN).lines(standing, Size.of(80, 24));
                 assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
                 assertThat(String.join(" ", lines).replaceAll(" +", " ")).contains(check.id(), "found", hint);
                 check.diagram().ifPresent(diagram -> assertThat(lines).contains("  " + lastLine(diagram.text(78))));
@@ -41,12 +41,12 @@ class LowWindowTest {
     void theKeyForMoreShowsEveryLineThatATallWindowShows() throws Ungradable {
         Standing standing = Reports.graded(grade("mutant:no-indirect-probe", "indirect_probe"));
         Screen screen = new Screen("exercise", Paint.PLAIN);
-        List<String> tall = screen.lines(standing, new Size(80, 1_000));
+        List<String> tall = screen.lines(standing, Size.of(80, 1_000));
         List<String> seen = new ArrayList<>();
 
         for (int page = 0; page < tall.size(); page++) {
             standing = standing.after(new Event.Pressed(Key.MORE));
-            seen.addAll(screen.lines(standing, new Size(80, 16)));
+            seen.addAll(screen.lines(standing, Size.of(80, 16)));
         }
 
         assertThat(seen).containsAll(tall).allMatch(line -> line.length() <= 80);
@@ -61,7 +61,7 @@ class LowWindowTest {
         Standing second = first.after(new Event.Pressed(Key.HINT));
         Screen screen = new Screen("exercise", Paint.PLAIN);
 
-        for (Size size : List.of(new Size(80, 30), new Size(80, 200))) {
+        for (Size size : List.of(Size.of(80, 30), Size.of(80, 200))) {
             assertThat(String.join(" ", screen.lines(first, size))).doesNotContain(best);
             assertThat(String.join(" ", screen.lines(second, size))).contains("a guess", best);
         }

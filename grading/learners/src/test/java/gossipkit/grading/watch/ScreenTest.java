@@ -155,6 +155,6 @@ class ScreenTest {
     }
 
     private static List<String> lines(Standing standing, int rows, int columns) {
-        return SCREEN.lines(standing, new Size(columns, rows));
+        return SCREEN.lines(standing, Size.of(columns, rows));
     }
 }

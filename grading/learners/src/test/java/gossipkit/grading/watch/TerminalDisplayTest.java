@@ -71,7 +71,7 @@ class TerminalDisplayTest {
     @Test
     void aWindowInWhichNothingFitsShowsWhatItCan() throws IOException {
         LineDisciplineTerminal terminal = terminal();
-        terminal.setSize(new Size(80, 4));
+        terminal.setSize(Size.of(80, 4));
         try (TerminalDisplay display = TerminalDisplay.on(terminal, "exercise", Paint.PLAIN)) {
             display.show(new Event.Resized(), Reports.graded(Reports.failing(Swim.item("leave"), "c")));
         }
@@ -93,7 +93,7 @@ class TerminalDisplayTest {
 
     private LineDisciplineTerminal terminal() throws IOException {
         LineDisciplineTerminal terminal = new LineDisciplineTerminal("test", "xterm", drawn, StandardCharsets.UTF_8);
-        terminal.setSize(new Size(100, 30));
+        terminal.setSize(Size.of(100, 30));
         return terminal;
     }
 

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,7 +78,6 @@ class UnchangedMutantsTest {
     }
 
     @Test
-    @EnabledForJreRange(minVersion = 22)
     void conditionsThatJavacAddsToPatternsAreLeftOutButGuardsAndNestedPatternsAreNot() throws IOException {
         assertThat(unchangedIn("""
                 record Cell(int row) {}

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
+import java.net.URI;
 import java.nio.file.Path;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -18,7 +19,9 @@ public final class Schemas {
 
     public static final Path FOLDER = Checkout.path("grading/schemas");
 
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_7,
+            registry -> registry.schemas(location -> TextFile.read(Path.of(URI.create(location)))));
 
     private Schemas() {}
 
@@ -32,7 +35,7 @@ public final class Schemas {
     /** Validates JSON against the schema with that name, such as {@code report}. */
     public static void assertValid(String schema, String json) {
         String location = FOLDER.resolve(schema + ".schema.json").toUri().toString();
-        assertThat(FACTORY.getSchema(SchemaLocation.of(location)).validate(json, InputFormat.JSON))
+        assertThat(REGISTRY.getSchema(SchemaLocation.of(location)).validate(json, InputFormat.JSON))
                 .as(location)
                 .isEmpty();
     }

@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 
 /** In a course with Java 25: each hostile submission that the gate must refuse, and those that use new APIs. */
 @Tag("exhaustive")
-@EnabledForJreRange(minVersion = 25)
 class HostileJava25Test extends HostileCorpus {
     @Override
     JavaRelease release() {

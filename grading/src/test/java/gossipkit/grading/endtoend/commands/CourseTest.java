@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,17 +194,7 @@ class CourseTest {
     }
 
     @Test
-    @EnabledForJreRange(maxVersion = 24)
-    void aJdkThatIsTooOldIsNamedBeforeAnythingRuns() throws Exception {
-        write("course/course.yaml", "labs: {sets: {java: 25}}");
-
-        assertThat(kit(2, "grade solution:sets")).contains("install a JDK, 25 or newer");
-        assertThat(kit(1, "doctor")).contains("the course uses Java 25", "install a JDK, 25 or newer");
-    }
-
-    @Test
     void hiddenChecksAndTheHandoutFollowTheJavaRelease() throws Exception {
-        Programs.requireJdk25();
         write(
                 "course/checks/versions/Last.java",
                 "package gossipkit.tests.versions.hidden; class Last { int n = java.util.List.of(1).getLast(); }");
@@ -213,11 +202,11 @@ class CourseTest {
 
         kit(0, "handout out --lab versions");
 
-        assertThat(folder.resolve("out/pom.xml")).content().contains("release>21<", "[21,)");
+        assertThat(folder.resolve("out/pom.xml")).content().contains("release>21<", "[25,)");
         assertThat(folder.resolve("out/.devcontainer/devcontainer.json"))
                 .content()
-                .contains("java:21-");
-        assertThat(folder.resolve("out/README.md")).content().contains("a JDK, 21 or newer");
+                .contains("java:25-");
+        assertThat(folder.resolve("out/README.md")).content().contains("a JDK, 25 or newer");
         edit("course/course.yaml", "21", "17");
         assertThat(kit(2, "labs")).contains("Last.java, line 1: does not compile");
     }

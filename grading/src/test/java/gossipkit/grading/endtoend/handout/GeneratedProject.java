@@ -140,7 +140,7 @@ final class GeneratedProject {
               <build>
                 <plugins>
                   <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
-                  <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+                  <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
                 </plugins>
               </build>
             </project>

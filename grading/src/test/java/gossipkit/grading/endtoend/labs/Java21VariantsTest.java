@@ -3,7 +3,6 @@ package gossipkit.grading.endtoend.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
@@ -20,7 +19,6 @@ class Java21VariantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"swim", "broadcast", "sets"})
     void idiomaticJava21GetsAllPointsInBothIsolations(String lab) throws Ungradable {
-        Programs.requireJdk25();
         try (BothIsolations both = new BothIsolations()) {
             SubjectSources variant = both.find("src/test/resources/java21/" + lab);
 

@@ -43,12 +43,12 @@ class PipelineTest {
     }
 
     @Test
-    void aWorkflowTakesTheJavaReleaseOfItsHandoutWithoutTheCourse() {
+    void aWorkflowTakesTheKitsJdkAlsoInAHandoutForAnOlderRelease() {
         KitRun.of("package", "github", "--lab=tides", "--out", repository).ending(0);
         KitRun.of("package", "gitlab", "--out", repository).ending(0);
 
-        assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 21", "only=\"tides\"");
-        assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:21");
+        assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 25", "only=\"tides\"");
+        assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:25");
     }
 
     @Test

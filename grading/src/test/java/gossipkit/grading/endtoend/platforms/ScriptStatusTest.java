@@ -30,7 +30,7 @@ class ScriptStatusTest {
     private static final String GRADE = "grade.sh";
     private static final String ANSWERS_CHECKS = """
             case "$*" in
-              *-version) echo 'openjdk version "17.0.9"' >&2; exit 0 ;;
+              *-version) echo 'openjdk version "25.0.1"' >&2; exit 0 ;;
               *--describe-module*) exit 0 ;;
             esac
             """;
@@ -79,7 +79,7 @@ class ScriptStatusTest {
                 .containsExactly(
                         "No runtime is installed.",
                         "kit: " + folder.resolve("bin/java")
-                                + " does not start: install a JDK, 17 or newer, or set JAVA_HOME to one");
+                                + " does not start: install a JDK, 25 or newer, or set JAVA_HOME to one");
     }
 
     /** Root may write anywhere, but not into a file as if it were a folder. */
@@ -199,7 +199,7 @@ class ScriptStatusTest {
         shell("JDK=25 grading/kit archive");
 
         assertThat(run(KIT, "grade", Map.of("JDK", "25")).lines()).anyMatch(line -> line.contains("AOTCache"));
-        assertThat(run(KIT, "labs", Map.of("JDK", "17")).lines()).noneMatch(line -> line.contains("AOTCache"));
+        assertThat(run(KIT, "labs", Map.of("JDK", "26")).lines()).noneMatch(line -> line.contains("AOTCache"));
     }
 
     @Test

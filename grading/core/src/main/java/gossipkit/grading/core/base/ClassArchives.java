@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Archives of loaded classes, from which a JVM starts faster: class data sharing, and from Java 24 the AOT cache.
+ * Archives of loaded classes, from which a JVM starts faster: the AOT cache.
  * {@code grading/kit} has them made, checks them before each use, and names their folder.
  */
 public final class ClassArchives {
@@ -16,8 +16,7 @@ public final class ClassArchives {
     /** The system property that names their folder. */
     public static final String FOLDER = "gossipkit.archives";
 
-    private static final boolean AOT = Runtime.version().feature() >= 24;
-    private static final String OF_KIT = AOT ? "kit.aot" : "kit.jsa";
+    private static final String OF_KIT = "kit.aot";
 
     private ClassArchives() {}
 
@@ -43,7 +42,7 @@ public final class ClassArchives {
     }
 
     private static String archiveOfKit(Path folder) {
-        return (AOT ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + folder.resolve(OF_KIT);
+        return "-XX:AOTCache=" + folder.resolve(OF_KIT);
     }
 
     /**
@@ -55,12 +54,8 @@ public final class ClassArchives {
     public static void write(Path folder, List<String> training) throws IOException, InterruptedException {
         Path loaded = folder.resolve("kit.classes");
         String classPath = System.getProperty("java.class.path");
-        List<String> recording = AOT
-                ? List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + loaded)
-                : List.of("-XX:DumpLoadedClassList=" + loaded);
-        List<String> writing = AOT
-                ? List.of("-XX:AOTMode=create", "-XX:AOTConfiguration=" + loaded)
-                : List.of("-Xshare:dump", "-XX:SharedClassListFile=" + loaded);
+        List<String> recording = List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + loaded);
+        List<String> writing = List.of("-XX:AOTMode=create", "-XX:AOTConfiguration=" + loaded);
         java(folder, classPath, Stream.concat(recording.stream(), training.stream()));
         java(folder, classPath, Stream.concat(writing.stream(), Stream.of(archiveOfKit(folder))));
         Files.delete(loaded);

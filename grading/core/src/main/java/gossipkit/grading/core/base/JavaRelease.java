@@ -9,9 +9,7 @@ public enum JavaRelease {
     JAVA_25(25);
 
     /** The release of the kit itself, and of a course that names none. */
-    public static final JavaRelease DEFAULT = JAVA_17;
-
-    private static final int RUNNING = Runtime.version().feature();
+    public static final JavaRelease DEFAULT = JAVA_25;
 
     private final int number;
 
@@ -24,27 +22,14 @@ public enum JavaRelease {
         return number;
     }
 
-    /** The suffix for this release in names and hashes. It is empty for the default, so older names stay valid. */
+    /** The suffix for this release in names and hashes. It is empty for the default. */
     public String suffix() {
         return this == DEFAULT ? "" : "-java" + number;
     }
 
-    public boolean isAvailable() {
-        return number <= RUNNING;
-    }
-
-    /** @throws UsageError that says which JDK to install, if the running one is too old */
-    public void requireAvailable() {
-        if (!isAvailable()) {
-            throw new UsageError("the course uses Java " + number + ", but the kit runs on Java " + RUNNING
-                    + ": install a JDK, " + number + " or newer, and set JAVA_HOME to it");
-        }
-    }
-
-    /** The options that make javac compile for this release. Throws as {@link #requireAvailable} does. */
+    /** The options that make javac compile for this release. */
     public List<String> compilerOptions() {
-        requireAvailable();
         // If javac is told to compile for its own release, it is only slower.
-        return number == RUNNING ? List.of() : List.of("--release", Integer.toString(number));
+        return number == Runtime.version().feature() ? List.of() : List.of("--release", Integer.toString(number));
     }
 }

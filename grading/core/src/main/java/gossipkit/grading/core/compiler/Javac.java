@@ -78,9 +78,8 @@ public final class Javac {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     sources.name(),
-                    "this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
+                    "this Java has no compiler: run the grader with a JDK (25 or newer) instead of a JRE");
         }
-        sources.lab().java().requireAvailable();
         return DeepStack.call(() -> compileHere(sources, world, inspection, messages));
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognises compile errors that come from using a newer Java than the lab's, even if this JDK lacks that release. */
+/** Recognises compile errors that come from using a newer Java than the lab's, even beside other errors. */
 final class NewerJavaErrors {
     /** Matches the details of "cannot find symbol". Group 1 is the name, and group 2 is the type that lacks it. */
     private static final Pattern MISSING_SYMBOL = Pattern.compile(
@@ -34,8 +34,8 @@ final class NewerJavaErrors {
      * @param line the line of source with the error
      */
     static Optional<String> causeOf(String message, String line, JavaRelease labRelease) {
-        // A newer javac takes one closing brace too many for a compact source file.
-        if (message.matches("(?s)(unnamed classes|implicitly declared classes|compact source).*")) {
+        // javac takes one closing brace too many for a compact source file.
+        if (message.matches("(?s)(implicitly declared classes|compact source).*")) {
             return Optional.of("this file has a method or field outside any class: check the braces");
         }
         Matcher missing = MISSING_SYMBOL.matcher(message);

@@ -48,7 +48,7 @@ public final class SubjectCompiler {
                 throw why;
             }
             Stream.of(JavaRelease.values())
-                    .filter(newer -> newer.compareTo(sources.lab().java()) > 0 && newer.isAvailable())
+                    .filter(newer -> newer.compareTo(sources.lab().java()) > 0)
                     .filter(newer -> compilesFor(newer, sources))
                     .findFirst()
                     .ifPresent(messages::blame);

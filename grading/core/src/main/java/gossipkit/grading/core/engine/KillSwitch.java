@@ -120,7 +120,7 @@ public final class KillSwitch {
 
     private void look(Stopwatch stopwatch) throws TimedOut {
         long run = stopwatch.run();
-        long computed = THREADS.getThreadCpuTime(worker.getId());
+        long computed = THREADS.getThreadCpuTime(worker.threadId());
         long now = clock.nanos();
         boolean idle = run == seenRun && computed == computedLast;
         computedBefore = run == seenRun ? computedBefore : computed;

@@ -15,7 +15,7 @@ import java.util.Optional;
 record WorkerSnapshot(boolean waits, List<StackTraceElement> stack) {
 
     static WorkerSnapshot of(WorkerThread worker) {
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(worker.getId(), Integer.MAX_VALUE);
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(worker.threadId(), Integer.MAX_VALUE);
         return new WorkerSnapshot(info.getThreadState() == Thread.State.WAITING, List.of(info.getStackTrace()));
     }
 

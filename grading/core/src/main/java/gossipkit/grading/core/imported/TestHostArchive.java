@@ -70,7 +70,7 @@ final class TestHostArchive {
      * trusted code in the process that the given command starts.
      */
     void write(Box box, Consumer<List<String>> training) throws IOException {
-        // On Java 17, Mockito's spies can crash a process that uses an archive.
+        // Mockito's spies can crash a process that uses an archive.
         if (!box.showsArchive()
                 || Files.exists(file)
                 || !MockitoAgent.options(jars).isEmpty()) {

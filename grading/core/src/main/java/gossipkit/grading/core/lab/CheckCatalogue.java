@@ -183,7 +183,6 @@ public final class CheckCatalogue {
         if (!lab.isImported()) {
             return classesIn(PACKAGE + lab + (hidden ? HIDDEN : ""));
         }
-        lab.java().requireAvailable();
         return lab.project().listed().classes(hidden).stream()
                 .filter(type -> type.isAnnotationPresent(Checks.class))
                 .toList();

@@ -2,7 +2,6 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.JavaRelease;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Reads the key {@code java} of {@code course.yaml} on its own, since the other keys need the compiled course. */
@@ -23,14 +22,6 @@ public final class JavaSetting {
     /** The release of the lab with that name, which need not exist yet. */
     public JavaRelease of(String lab) {
         return find(CourseSettings.LABS, lab, KEY).map(JavaSetting::release).orElse(ofCourse());
-    }
-
-    /** The newest release that the file sets. The JDK must have it. */
-    public JavaRelease newest() {
-        return find(CourseSettings.LABS).stream()
-                .flatMap(labs -> labs.entriesIfAny().keySet().stream())
-                .map(this::of)
-                .reduce(ofCourse(), BinaryOperator.maxBy(JavaRelease::compareTo));
     }
 
     private Optional<CardNode> find(String... path) {

@@ -113,15 +113,9 @@ public final class Labs {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
         JavaRelease release = java().of(id);
-        try {
-            return READ.computeIfAbsent(
-                    id,
-                    name -> LabCard.read(card(name), ProjectJar.onClassPath(name))
-                            .with(release));
-        } catch (UnsupportedClassVersionError ownLabInAHandout) {
-            java().newest().requireAvailable();
-            throw ownLabInAHandout;
-        }
+        return READ.computeIfAbsent(
+                id,
+                name -> LabCard.read(card(name), ProjectJar.onClassPath(name)).with(release));
     }
 
     /** That lab with all its tasks, and with the checks that its marking runs. */

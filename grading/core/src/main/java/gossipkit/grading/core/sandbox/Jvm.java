@@ -84,8 +84,6 @@ public final class Jvm {
             "-XX:+UseCountedLoopSafepoints",
             "-XX:LoopStripMiningIter=1000");
 
-    private static final int FIRST_WITH_NATIVE_ACCESS_RULES = 24;
-
     private Jvm() {}
 
     /**
@@ -120,8 +118,6 @@ public final class Jvm {
         if (Files.exists(mockito)) {
             int option = command.lastIndexOf("-cp");
             command.set(option + 1, command.get(option + 1) + File.pathSeparator + mockito);
-            // A mock copies annotations, and in Java 17 that of Random is in this package.
-            command.add(option, "--add-exports=java.base/jdk.internal.util.random=ALL-UNNAMED");
             // A spy copies the fields of a collection.
             command.add(option, "--add-opens=java.base/java.util=ALL-UNNAMED");
         }
@@ -161,11 +157,9 @@ public final class Jvm {
         command.addAll(SAME_ORDER);
         command.addAll(ChildEnvironment.JVM_FLAGS);
         command.addAll(SILENT);
-        if (Runtime.version().feature() >= FIRST_WITH_NATIVE_ACCESS_RULES) {
-            command.add("--illegal-native-access=deny");
-            // The host chooses the order of sets by it.
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        command.add("--illegal-native-access=deny");
+        // The host chooses the order of sets by it.
+        command.add("--sun-misc-unsafe-memory-access=allow");
         boolean archived = box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE));
         if (archived) {
             command.add("-XX:SharedArchiveFile=" + HostArchive.FILE);

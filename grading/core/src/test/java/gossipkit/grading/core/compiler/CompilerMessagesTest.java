@@ -5,7 +5,9 @@ import static gossipkit.grading.core.submission.HandIn.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
@@ -62,12 +64,16 @@ class CompilerMessagesTest {
                     """)
     void newerJavaIsNamed(String what, int release, String code) {
         int ofCourses = release <= 21 ? 21 : 25;
-        String cause = Runtime.version().feature() < ofCourses
-                ? "Gate.java:3: " + what + " needs Java " + release
-                : "the submission needs a newer Java: it compiles for Java " + ofCourses;
+        SubjectSources newer = Swim.inJava(JavaRelease.JAVA_17, sources(PACKAGE + "import java.util.*;\n" + code));
+        SubjectSources withTypo = Swim.inJava(
+                JavaRelease.JAVA_17,
+                sources(PACKAGE + "import java.util.*;\n" + code + " class Other { int n = typo; }"));
 
-        assertThat(errors(sources(PACKAGE + "import java.util.*;\n" + code)))
-                .startsWith(cause + ", but the kit compiles Java 17\n")
+        assertThat(errors(newer))
+                .startsWith("the submission needs a newer Java: it compiles for Java " + ofCourses
+                        + ", but the kit compiles Java 17\n");
+        assertThat(errors(withTypo))
+                .startsWith("Gate.java:3: " + what + " needs Java " + release + ", but the kit compiles Java 17\n")
                 .doesNotContain("--enable-preview", "-source 2");
     }
 

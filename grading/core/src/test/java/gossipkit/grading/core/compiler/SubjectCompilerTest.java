@@ -200,6 +200,6 @@ class SubjectCompilerTest {
 
         assertThat(ungradable.verdict()).isEqualTo(Verdict.GRADER_ERROR);
         assertThat(ungradable.reason())
-                .isEqualTo("this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
+                .isEqualTo("this Java has no compiler: run the grader with a JDK (25 or newer) instead of a JRE");
     }
 }

@@ -17,10 +17,10 @@ class JavaSettingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            labs:                                | 17
+            labs:                                | 25
             java: 21                             | 21
             java: "25"                           | 25
-            labs: {swim: {java: 25}}             | 17
+            labs: {swim: {java: 17}}             | 25
             {java: 25, labs: {sets: {java: 21}}} | 21
             """)
     void aLabHasItsOwnReleaseOrThatOfTheCourse(String text, int release) {
@@ -32,12 +32,6 @@ class JavaSettingTest {
     @ValueSource(strings = {"java: 22", "java:", "java: [21]", "java: latest", "labs: {sets: {java: 11}}"})
     void anyOtherReleaseIsRefusedWithItsLine(String text) {
         assertThatThrownBy(() -> ofSets("\n" + text)).hasMessage("course.yaml, line 2: java must be 17, 21 or 25");
-    }
-
-    @Test
-    void theJdkMustHaveTheNewestReleaseOfAnyLab() {
-        assertThat(new JavaSetting("course.yaml", "{java: 21, labs: {sets: {java: 25}, swim: {java: 17}}}").newest())
-                .isEqualTo(JavaRelease.JAVA_25);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.compiler.OwnTestsCompiler;
-import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -98,7 +97,6 @@ class Java25Test {
 
     @BeforeAll
     static void compile() throws Ungradable {
-        Programs.requireJdk25();
         statements = new Statements(
                 JavaRelease.JAVA_25,
                 MEMBERS,
@@ -169,7 +167,7 @@ class Java25Test {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"JAVA_21", "JAVA_25"})
+    @EnumSource
     void eachStarterLoads(JavaRelease release) throws Ungradable {
         Subjects subjects = new Subjects();
         for (Lab lab : Labs.all()) {

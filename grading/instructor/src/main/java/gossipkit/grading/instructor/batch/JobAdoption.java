@@ -97,7 +97,7 @@ public final class JobAdoption {
         JavaRelease java;
         try {
             job = Json.MAPPER.readTree(data);
-            java = JavaRelease.valueOf(job.path("java").asText(JavaRelease.DEFAULT.name()));
+            java = JavaRelease.valueOf(job.path("java").asText(JavaRelease.JAVA_17.name()));
         } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();
         }

@@ -107,10 +107,8 @@ public final class QueueWorker implements AutoCloseable {
         String suite = Fingerprint.ofSuite();
         List<Task<?>> tasks = new ArrayList<>();
         for (JavaRelease java : JavaRelease.values()) {
-            if (java.isAvailable()) {
-                tasks.add(task(suite, Optional.empty(), java));
-                hidden.ifPresent(seed -> tasks.add(task(suite, hidden, java)));
-            }
+            tasks.add(task(suite, Optional.empty(), java));
+            hidden.ifPresent(seed -> tasks.add(task(suite, hidden, java)));
         }
         return tasks;
     }

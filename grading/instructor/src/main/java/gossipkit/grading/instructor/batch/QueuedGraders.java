@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.batch;
 
 import com.github.kagkarlsson.scheduler.SchedulerClient;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.ShutdownHook;
@@ -52,7 +51,7 @@ public final class QueuedGraders implements Graders {
             retry.run(() -> leaveAll(open, answers));
             if (!open.isEmpty()) {
                 Job any = wanted.get(0);
-                answers.notice(waiting(open.size(), any.seed(), any.kind().lab().java()));
+                answers.notice(waiting(open.size(), any.seed()));
             }
             while (!open.isEmpty()) {
                 QueueRetry.pause();
@@ -78,10 +77,9 @@ public final class QueuedGraders implements Graders {
         }
     }
 
-    private String waiting(int count, Seed seed, JavaRelease java) {
+    private String waiting(int count, Seed seed) {
         return count + " submissions wait at " + queue.address() + " for " + KitCommand.of("worker")
                 + ", on any machine"
-                + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
                 + (ActiveCourse.hasSources() ? " with a copy of the course" : "")
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }

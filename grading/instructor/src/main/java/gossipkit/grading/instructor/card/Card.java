@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.PathOrder;
@@ -45,7 +44,7 @@ public final class Card {
                 card.withObject("deploy").put("kit_version", KitVersion.text()).put("lab", lab.id());
         int bonusXp = lab.bonus().isPresent() ? GradeReport.XP_BONUS : 0;
         deploy.withObject("metadata")
-                .put("language_version", Integer.toString(JavaRelease.DEFAULT.number()))
+                .put("language_version", Integer.toString(lab.java().number()))
                 .put("xp_base", GradeReport.XP_BASE)
                 .put("xp_bonus_multiplier", (GradeReport.XP_BASE + bonusXp) / GradeReport.XP_BASE);
         ObjectNode validation = deploy.withObject("validation").put("pass_mark", lab.passMark());

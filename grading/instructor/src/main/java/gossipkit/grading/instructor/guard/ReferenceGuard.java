@@ -112,7 +112,6 @@ public final class ReferenceGuard {
     }
 
     private SubjectSources reference() {
-        lab.java().requireAvailable();
         Path folder = equipment.kit().solution(lab);
         if (!Files.isDirectory(folder)) {
             throw untried("there is no folder " + folder);

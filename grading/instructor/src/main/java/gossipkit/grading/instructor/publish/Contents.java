@@ -44,9 +44,8 @@ final class Contents {
     /** Has the version of the kit that wrote or last updated the handout. */
     static final String VERSION_FILE = JARS + "version.txt";
 
-    /** The version of the JDK in pages, launchers, the pom and the dev container. */
-    private static final Pattern JDK =
-            Pattern.compile("(?<=JDK, |JDK \\(|compiler\\.release>|<version>\\[|devcontainers/java:)17\\b");
+    /** The Java release that a pom compiles for. */
+    private static final Pattern RELEASE = Pattern.compile("(?<=compiler\\.release>)\\d+");
 
     private final HandoutFiles files;
     private final BuiltGrader grader;
@@ -90,17 +89,14 @@ final class Contents {
         if (ActiveCourse.folder().isPresent()) {
             files.add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n");
         }
-        askForJdk(labs.stream().mapToInt(lab -> lab.java().number()).max().orElseThrow());
+        compileFor(labs.stream().mapToInt(lab -> lab.java().number()).max().orElseThrow());
     }
 
-    /** All labs of a handout are one Maven module, so they share one JDK. */
-    private void askForJdk(int version) {
+    /** All labs of a handout are one Maven module, so they share one release. */
+    private void compileFor(int release) {
         for (String path : List.copyOf(files.ofKit().keySet())) {
-            if (path.endsWith(".md")
-                    || path.startsWith(".devcontainer/")
-                    || FILES.contains(path)
-                    || path.endsWith(".xml")) {
-                files.add(path, JDK.matcher(files.text(path)).replaceAll(Integer.toString(version)));
+            if (path.endsWith(".xml")) {
+                files.add(path, RELEASE.matcher(files.text(path)).replaceAll(Integer.toString(release)));
             }
         }
     }

@@ -64,7 +64,7 @@ final class CourseInstructions {
         }
         text = PASS_SENTENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passSentence(found, words)));
         text = text.replaceAll(
-                "(?<=Use Java |Utilisez Java )17", Integer.toString(lab.java().number()));
+                "(?<=Use Java |Utilisez Java )25", Integer.toString(lab.java().number()));
         text = PASS_MARK_IN_GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
         if (!lab.items().equals(defaults.items())) {
             text = POINTS_SUM.matcher(text).replaceAll("");

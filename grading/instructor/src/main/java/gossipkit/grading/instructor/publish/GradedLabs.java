@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -11,16 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The labs that a package or CI workflow grades, and their Java release. {@code only} limits it to one lab. */
-public record GradedLabs(List<String> names, int java, Optional<String> only) {
+/** The labs that a package or CI workflow grades. {@code only} limits it to one lab. */
+public record GradedLabs(List<String> names, Optional<String> only) {
 
     private static final long MINUTES_OF_UNKNOWN_LAB = 30;
 
     static GradedLabs of(Lab lab) {
-        return new GradedLabs(List.of(lab.id()), lab.java().number(), Optional.empty());
+        return new GradedLabs(List.of(lab.id()), Optional.empty());
     }
 
     /** The longest time to grade all labs. A handout may have labs of a course that is not loaded. */
@@ -32,7 +29,7 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
     }
 
     public GradedLabs limitedTo(Optional<String> lab) {
-        return new GradedLabs(names, java, lab);
+        return new GradedLabs(names, lab);
     }
 
     /** The labs of the handout in a folder, from any course; empty if the folder is not a handout. */
@@ -44,16 +41,7 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
         Stream<String> labsInModules = CourseFolder.labsIn(folder.resolve("exercise")).stream()
                 .filter(name ->
                         !name.equals("docs") && Files.exists(folder.resolve("exercise/" + name + "/README.md")));
-        IntStream releasesInPoms = Stream.of("pom.xml", HandoutModules.POM_BESIDE_PROJECT)
-                .map(folder::resolve)
-                .filter(Files::exists)
-                .flatMap(pom -> ProjectPom.values(TextFile.read(pom), ".*compiler\\.release").stream())
-                .filter(release -> release.matches("\\d\\d"))
-                .mapToInt(Integer::parseInt);
         return Optional.of(new GradedLabs(
-                Stream.concat(labsInModules, projects.keySet().stream()).toList(),
-                IntStream.concat(releasesInPoms, projects.values().stream().mapToInt(ProjectPlace::java))
-                        .reduce(JavaRelease.DEFAULT.number(), Math::max),
-                Optional.empty()));
+                Stream.concat(labsInModules, projects.keySet().stream()).toList(), Optional.empty()));
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
@@ -53,8 +54,7 @@ record Placed(String resource, String path) {
                 .replace("@labs@", String.join(" ", all.names()))
                 .replace("@minutes@", Long.toString(Math.max(MINUTES_MIN, all.minutes())))
                 .replace("@only@", all.only().orElse(""))
-                .replace("@java@", Integer.toString(all.java()))
-                .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))
+                .replace("@java@", Integer.toString(JavaRelease.DEFAULT.number()))
                 .replace("@lab@", lab.id())
                 .replace("@subject@", Subject.Starter.argumentFor(lab));
         return filled.replace("@checksum@", ownChecksum(filled));

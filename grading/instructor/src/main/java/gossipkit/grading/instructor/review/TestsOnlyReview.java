@@ -42,7 +42,7 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
 
     /** Why the teacher's tests get less than 100. Empty if they get it, or if learners write code in this lab. */
     public Optional<String> warning() {
-        if (!lab.isTestsOnly() || !lab.java().isAvailable()) {
+        if (!lab.isTestsOnly()) {
             return Optional.empty();
         }
         return Optional.of(grade())

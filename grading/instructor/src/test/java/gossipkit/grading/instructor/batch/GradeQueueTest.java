@@ -3,10 +3,7 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.fixtures.Swim;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -203,33 +198,6 @@ class GradeQueueTest {
 
         assertThat(run("out").faults()).isZero();
 
-        assertThat(given()).containsExactly("hers");
-        assertThat(count("gossipkit_jobs where not picked")).isOne();
-    }
-
-    @Test
-    @EnabledForJreRange(maxVersion = 24)
-    void aWorkerLeavesToOthersWhatItsJdkCannotCompile() throws Exception {
-        handIn("hers");
-        BatchOrder newer = new BatchOrder(
-                Swim.LAB.with(JavaRelease.JAVA_25),
-                submissions,
-                folder.resolve("newer"),
-                Seed.of(1),
-                "process",
-                1,
-                false,
-                false);
-        try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
-            Graders leaving = new QueuedGraders(queue, () -> {});
-            Consumer<String> stop = notice -> {
-                throw new UsageError(notice);
-            };
-            assertThatThrownBy(() -> FakeBatch.run(newer, leaving, stop)).hasMessageContaining("submissions wait at");
-        }
-        startWorker();
-
-        assertThat(run("out").faults()).isZero();
         assertThat(given()).containsExactly("hers");
         assertThat(count("gossipkit_jobs where not picked")).isOne();
     }

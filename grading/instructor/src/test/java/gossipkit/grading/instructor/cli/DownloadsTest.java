@@ -234,7 +234,7 @@ class DownloadsTest {
 
     private static String fill(String template, int row, String type) {
         String person = template.contains("Abgaben") ? PEOPLE.get(row).replace("ü", "ue") : PEOPLE.get(row);
-        // In the C locale, Java 17 cannot name a file beyond ASCII.
+        // In the C locale, Java cannot name a file beyond ASCII.
         boolean isUnicode = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
         String[] cells = (isUnicode ? person : person.replace('ë', 'e').replace('ü', 'u')).split(",");
         return template.replace("GIVEN", cells[0])

@@ -61,9 +61,8 @@ public final class ResourceCalls {
         return resource == null ? null : resource.openStream();
     }
 
-    @SuppressWarnings("deprecation") // Java 17 lacks URL.of.
     private static URL urlOf(Path path) throws MalformedURLException {
-        return new URL(null, PathCalls.uri(path).toString(), new URLStreamHandler() {
+        return URL.of(PathCalls.uri(path), new URLStreamHandler() {
             @Override
             protected URLConnection openConnection(URL address) {
                 return new URLConnection(address) {

@@ -22,7 +22,7 @@ public class AbandonableThread extends Thread {
     public final void abandon() {
         abandoned = true;
         anyAbandoned = true;
-        NANOS_BY_ABANDONED_ID.putIfAbsent(getId(), 0L);
+        NANOS_BY_ABANDONED_ID.putIfAbsent(threadId(), 0L);
         interrupt();
     }
 

@@ -97,7 +97,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     public synchronized void run() {
         if (cpuMillisMax > 0) {
             Optional<TimedScope> scope = CallMeter.sample(
-                    () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(testThread.getId()),
+                    () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(testThread.threadId()),
                     () -> endings.runsAsInPlainJava(testThread.getStackTrace()));
             scope.ifPresent(this::enforceTimeout);
             ProcessHandle.current()

@@ -28,6 +28,7 @@ public abstract class StandIn {
     protected final Object member;
 
     /** @param arguments of the constructor that the lab demands */
+    @SuppressWarnings("this-escape") // The places keep only its identity.
     protected StandIn(Object[] arguments) {
         Contract contract = CONTRACTS.get(getClass());
         for (int i = 0; i < arguments.length; i++) {

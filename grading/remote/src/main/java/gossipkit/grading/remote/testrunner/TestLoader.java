@@ -20,12 +20,6 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     static {
         registerAsParallelCapable();
-        // The security manager of Ares, the test library of Artemis, would take this loader for a learner's code.
-        // It stays installed after the tests, so it must also trust the libraries that the kit uses after them.
-        System.setProperty(
-                "ares.security.trustedpackages",
-                "gossipkit.grading.,gossipkit.mutants.,gossipkit.templates.,picocli.,com.fasterxml.,"
-                        + "gg.jte.,org.pitest.,org.jline.,org.snakeyaml.,org.mozilla.universalchardet.");
     }
 
     private final Map<String, byte[]> tests;

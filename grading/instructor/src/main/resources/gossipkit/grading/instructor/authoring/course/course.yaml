@@ -8,7 +8,7 @@
 
 # The Java release of submissions, tests, your checks and your own labs: 17, 21 or 25.
 # You and your learners need a JDK that is at least as new.
-java: 17
+java: 25
 
 # Each lab can have these keys:
 #   deadline     a day, or a day and a time. Reports and handouts show it
