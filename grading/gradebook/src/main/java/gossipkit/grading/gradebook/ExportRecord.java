@@ -1,8 +1,5 @@
 package gossipkit.grading.gradebook;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
@@ -18,6 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /** The marks that the kit has exported from a results folder. Any other mark in the roster is the instructor's. */
 public final class ExportRecord {
@@ -67,7 +67,7 @@ public final class ExportRecord {
                 throw new UsageError(file + damaged);
             }
             return new ExportRecord(content.exports);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UsageError(file + damaged, e);
         } catch (IOException e) {
             throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);

@@ -2,16 +2,16 @@ package gossipkit.grading.gradebook;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * The marks of the last batch run, stored in the results folder so that the next run can list what has changed.
@@ -33,7 +33,7 @@ public record MarkRecord(
         Path file = out.resolve(FILE);
         try {
             return Files.exists(file) ? Optional.ofNullable(READER.readValue(file.toFile())) : Optional.empty();
-        } catch (IOException damaged) {
+        } catch (JacksonException damaged) {
             return Optional.empty();
         }
     }

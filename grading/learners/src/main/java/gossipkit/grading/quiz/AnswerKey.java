@@ -1,6 +1,5 @@
 package gossipkit.grading.quiz;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
@@ -11,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 
 /**
  * Which answers are right, and why each choice is or is not.
@@ -69,7 +70,7 @@ public record AnswerKey(List<Answer> answers) {
                     .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                     .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
                     .readValue(TextFile.contentOf(file));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new GraderFault("cannot read " + file.getFileName() + ": " + reason, e);
         }

@@ -1,12 +1,12 @@
 package gossipkit.grading.quiz;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code kit quiz --json} prints: its keys and their order are a contract. */
 public final class QuizJson {

@@ -2,8 +2,6 @@ package gossipkit.grading.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("slow")
 class SimulateCommandTest {
@@ -85,12 +85,12 @@ class SimulateCommandTest {
         long sent = 0;
         for (int round = 0; round < 30; round++) {
             assertThat(csv.get(round + 1).split(",")[4])
-                    .isEqualTo(json.get("rounds").get(round).get("sent").asText());
+                    .isEqualTo(json.get("rounds").get(round).get("sent").asString());
             sent += json.get("rounds").get(round).get("sent").asLong();
         }
         assertThat(text).containsPattern("messages sent +" + sent + " ");
         assertThat(csv.get(5)).endsWith("node3 crashed");
-        assertThat(json.get("crashes").get(0).get("member").asText()).isEqualTo("node3");
+        assertThat(json.get("crashes").get(0).get("member").asString()).isEqualTo("node3");
     }
 
     @Test
@@ -151,7 +151,7 @@ class SimulateCommandTest {
         };
         assertThat(kit(stack)).isZero();
         JsonNode json = new ObjectMapper().readTree(out.toString());
-        assertThat(json.get("statistics").findValuesAsText("id"))
+        assertThat(json.get("statistics").findValuesAsString("id"))
                 .contains("messages.ping", "messages.gossip.swim", "messages.gossip.broadcast");
         JsonNode rounds = json.get("rounds");
         assertThat(rounds.get(29).get("up").asInt()).isEqualTo(7);
@@ -185,7 +185,7 @@ class SimulateCommandTest {
         Files.writeString(loud.resolve("GossipProtocol.java"), printing);
         assertThat(kit("simulate", loud.toString(), "--isolation", "none", "--nodes", "2", "--for", "2s", "--json"))
                 .isZero();
-        assertThat(new ObjectMapper().readTree(out.toString()).get("subject").asText())
+        assertThat(new ObjectMapper().readTree(out.toString()).get("subject").asString())
                 .isEqualTo("loud");
         assertThat(err.toString()).contains("Your program printed:\n    | hear me\n");
     }
@@ -198,9 +198,9 @@ class SimulateCommandTest {
         assertThat(kit(compare)).isZero();
         JsonNode json = new ObjectMapper().readTree(out.toString());
         assertThat(json.get("schema").asInt()).isOne();
-        assertThat(json.get("key").asText()).isEqualTo("fanout");
-        assertThat(json.get("rows").findValuesAsText("value")).containsExactly("1", "5");
-        assertThat(json.get("rows").findValuesAsText("completeRuns")).containsExactly("2", "2");
+        assertThat(json.get("key").asString()).isEqualTo("fanout");
+        assertThat(json.get("rows").findValuesAsString("value")).containsExactly("1", "5");
+        assertThat(json.get("rows").findValuesAsString("completeRuns")).containsExactly("2", "2");
         assertThat(kit(Arrays.copyOf(compare, compare.length - 1))).isZero();
         assertThat(out.toString()).startsWith("fanout ").contains("The median of 2 seeds");
     }
@@ -237,7 +237,7 @@ class SimulateCommandTest {
     private JsonNode claims(String... arguments) throws IOException {
         assertThat(kit(arguments)).isZero();
         JsonNode claims = new ObjectMapper().readTree(out.toString()).get("claims");
-        assertThat(claims.get(0).get("verdict").asText()).isNotBlank();
+        assertThat(claims.get(0).get("verdict").asString()).isNotBlank();
         return claims;
     }
 

@@ -2,13 +2,13 @@ package gossipkit.grading.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("slow")
 class SimulateSitesTest {
@@ -26,7 +26,7 @@ class SimulateSitesTest {
 
         assertThat(csv.get(0)).endsWith(",bytes_between_sites");
         assertThat(json.at("/betweenSites/bytesByRound")).map(JsonNode::asLong).isEqualTo(bytes);
-        assertThat(json.at("/settings/sites/1/bridges")).map(JsonNode::asText).containsExactly("node5", "node6");
+        assertThat(json.at("/settings/sites/1/bridges")).map(JsonNode::asString).containsExactly("node5", "node6");
         assertThat(simulate(POOLS).ending(0))
                 .contains("sites: north (node1..node4), south (node5..node7)\n")
                 .containsPattern(String.format(

@@ -1,11 +1,11 @@
 package gossipkit.grading.mutation;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.report.text.JsonReport;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code mutants.json}: its keys and their order are a contract. */
 public final class MatrixJson {

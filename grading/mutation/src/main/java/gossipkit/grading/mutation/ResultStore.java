@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
 
 /**
  * A file that caches slow results, such as the grades of mutants. Its header holds a hash of the checks; if that hash
@@ -102,7 +102,7 @@ public final class ResultStore {
     private static <T extends Record> Optional<T> parse(Entry entry, Class<T> type) {
         try {
             return Optional.of(WireText.read(entry.json(), type));
-        } catch (JsonProcessingException anotherFormat) {
+        } catch (JacksonException anotherFormat) {
             return Optional.empty();
         }
     }

@@ -2,11 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.KitVersion;
@@ -40,6 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @Tag("slow")
 class CardTest {
@@ -58,7 +57,7 @@ class CardTest {
         return kit.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(arguments);
     }
 
-    private JsonNode card() throws JsonProcessingException {
+    private JsonNode card() {
         out.getBuffer().setLength(0);
         assertThat(kit("pack")).isZero();
         return JsonMapper.builder().build().readTree(out.toString()).get("deploy");
@@ -66,7 +65,7 @@ class CardTest {
 
     private static List<String> texts(JsonNode array, String field) {
         return StreamSupport.stream(array.spliterator(), false)
-                .map(element -> element.path(field).asText())
+                .map(element -> element.path(field).asString())
                 .toList();
     }
 
@@ -94,7 +93,7 @@ class CardTest {
 
     @Test
     void tellsTheSameHoursAsTheInstructions() throws IOException {
-        String hours = card().at("/metadata/duration_info").asText();
+        String hours = card().at("/metadata/duration_info").asString();
 
         assertThat(hours).isNotEmpty();
         Path page = KIT.root().resolve("exercise/swim/README.md");
@@ -123,8 +122,8 @@ class CardTest {
         JsonNode files = card().get("files");
 
         assertThat(files).hasSizeGreaterThan(MUTANTS.size());
-        files.fieldNames()
-                .forEachRemaining(file -> assertThat(KIT.root().resolve(file)).exists());
+        files.propertyNames()
+                .forEach(file -> assertThat(KIT.root().resolve(file)).exists());
     }
 
     @Test
@@ -136,9 +135,8 @@ class CardTest {
             assertThat(card.at("/deploy/validation/items"))
                     .hasSameSizeAs(lab.exercise().items());
             card.at("/deploy/files")
-                    .fieldNames()
-                    .forEachRemaining(
-                            file -> assertThat(KIT.root().resolve(file)).exists());
+                    .propertyNames()
+                    .forEach(file -> assertThat(KIT.root().resolve(file)).exists());
         }
     }
 
@@ -151,7 +149,7 @@ class CardTest {
                 KIT, lab, KnownMutants.of(lab, new KnownMutants(KIT).list()).subList(0, 1));
         card.withObject("deploy").put("kit_version", "1.0.0");
         ((ArrayNode) card.at("/deploy/validation/expected_pass"))
-                .removeIf(one -> one.get("subject").asText().startsWith("mutants/"));
+                .removeIf(one -> one.get("subject").asString().startsWith("mutants/"));
         Path file = Files.writeString(folder.resolve("card.json"), card.toString());
 
         assertThat(kit("verify", "--pack", file.toString())).as(out + " " + err).isZero();
@@ -200,8 +198,8 @@ class CardTest {
     void nothingInItIsLeftToBeFilledIn() throws IOException {
         JsonNode card = card();
 
-        assertThat(card.get("kit_version").asText()).isEqualTo(KitVersion.text());
-        assertThat(card.at("/metadata/language_version").asText()).isEqualTo("17");
+        assertThat(card.get("kit_version").asString()).isEqualTo(KitVersion.text());
+        assertThat(card.at("/metadata/language_version").asString()).isEqualTo("17");
         assertThat(card.at("/metadata/xp_base").asInt()).isEqualTo(200);
         assertThat(card.at("/metadata/xp_bonus_multiplier").asInt()).isEqualTo(3);
     }
@@ -255,8 +253,8 @@ class CardTest {
     }
 
     private static void remove(JsonNode array, String subject) {
-        for (var elements = array.elements(); elements.hasNext(); ) {
-            if (elements.next().get("subject").asText().equals(subject)) {
+        for (var elements = array.iterator(); elements.hasNext(); ) {
+            if (elements.next().get("subject").asString().equals(subject)) {
                 elements.remove();
             }
         }

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.remote.host.Limits;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests as learners hand them in: with labels, with rows in files, and beside the tests of other labs. */
 @Tag("exhaustive")
@@ -142,7 +142,7 @@ class EverydayTestsTest {
         assertThat(reportOf(learner).get("tests"))
                 .as(reportOf(learner).toString())
                 .anySatisfy(test -> {
-                    assertThat(test.get("name").asText()).isEqualTo(name);
+                    assertThat(test.get("name").asString()).isEqualTo(name);
                     assertThat(test.get("kills")).isNotEmpty();
                     assertThat(test.toString()).doesNotContain("FAILED");
                 });

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code kit grade --lab}. */
 @Tag("long")
@@ -42,10 +42,10 @@ class GradeLabTest {
         grade.ending(1);
         String token = new ObjectMapper()
                 .readTree(grade.out()).findValues("replay").stream()
-                        .filter(JsonNode::isTextual)
+                        .filter(JsonNode::isString)
                         .findFirst()
                         .orElseThrow()
-                        .asText();
+                        .asString();
         assertThat(KitRun.of("replay", token, starters, TRUSTED).ending(1)).contains("hear.");
     }
 

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
@@ -19,6 +17,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** From a platform's download to its import file. */
 @Tag("slow")
@@ -46,9 +46,9 @@ class GradebookKitTest {
         JsonNode report =
                 new JsonMapper().readTree(folder.resolve("old/class.json").toFile());
         assertThat(report.at("/similar/0/known"))
-                .extracting(JsonNode::asText)
+                .extracting(JsonNode::asString)
                 .containsExactly("2025/emmy", "the reference");
-        String check = report.at("/shared/0/check").asText();
+        String check = report.at("/shared/0/check").asString();
 
         handIn("solution:versions", "class/Grace Hopper_22_assignsubmission_file/%s.java");
         write("new/batch.lock", "");

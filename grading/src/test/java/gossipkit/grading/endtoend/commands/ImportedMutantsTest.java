@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
@@ -17,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The mutants of an imported lab reach its mutation report, whatever its layout. */
 @Tag("exhaustive")
@@ -54,9 +54,9 @@ class ImportedMutantsTest {
         assertThat(reportedFiles())
                 .hasSize(3)
                 .allSatisfy(file -> assertThat(file.get("mutants"))
-                        .map(mutant -> mutant.get("id").asText().startsWith("pit-")
+                        .map(mutant -> mutant.get("id").asString().startsWith("pit-")
                                 ? "of PIT"
-                                : mutant.get("status").asText())
+                                : mutant.get("status").asString())
                         .containsOnly("of PIT", "Ignored"));
     }
 
@@ -97,7 +97,7 @@ class ImportedMutantsTest {
 
         kit(0, "report --lab post --out report");
 
-        assertThat(reportedFiles().findValuesAsText("id")).contains("post-due-result-1");
+        assertThat(reportedFiles().findValuesAsString("id")).contains("post-due-result-1");
     }
 
     private JsonNode reportedFiles() throws IOException {

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.instructor.authoring.KitProcess;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Learners' own tests in an imported lab with JUnit 4, Truth, a library and a hidden test. */
 @Tag("exhaustive")
@@ -135,7 +135,7 @@ class ImportedOwnTestsTest {
     })
     void aTestMayUseWhatTheTeachersTestsUse(String name, int kills) {
         assertThat(report.get("tests")).as(report.toString()).anySatisfy(test -> {
-            assertThat(test.get("name").asText()).isEqualTo(name);
+            assertThat(test.get("name").asString()).isEqualTo(name);
             assertThat(test.get("fault")).isNull();
             assertThat(test.get("kills")).hasSize(kills);
         });
@@ -157,7 +157,7 @@ class ImportedOwnTestsTest {
 
     @Test
     void onlyWhatHiddenTestsAloneKillEarnsPoints() {
-        assertThat(report.get("mutants").findValuesAsText("id")).hasSize(2).allMatch(id -> id.contains("express"));
+        assertThat(report.get("mutants").findValuesAsString("id")).hasSize(2).allMatch(id -> id.contains("express"));
         assertThat(report.get("score").asInt()).isEqualTo(100);
         assertThat(report.get("tests").toString()).doesNotContain("StampTest");
     }

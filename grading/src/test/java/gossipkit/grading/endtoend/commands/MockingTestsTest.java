@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Learners' tests in a lab with Mockito: its ordinary use earns points, and it is no way around the gate. */
 @Tag("exhaustive")
@@ -137,7 +137,7 @@ class MockingTestsTest {
     void noCheatRunsToItsEnd() {
         assertThat(report.get("tests"))
                 .filteredOn(test -> !test.has("fault"))
-                .map(test -> test.get("name").asText())
+                .map(test -> test.get("name").asString())
                 .containsExactly("Four.injects", "Four.ownTypesAndCollections", "Four.recordsKeepARepeatableHash");
     }
 

@@ -3,8 +3,6 @@ package gossipkit.grading.endtoend.commands;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.submission.Archives;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A class as it really hands in: what can be graded is, and everybody else is told what to do. */
 @Tag("exhaustive")
@@ -145,8 +145,8 @@ class OddSubmissionsTest {
                         .build()
                         .readTree(report.resolve("report.json").toFile());
                 reasons.put(
-                        grade.path("subject").asText(),
-                        grade.path("reason").asText(grade.path("verdict").asText()));
+                        grade.path("subject").asString(),
+                        grade.path("reason").asString(grade.path("verdict").asString()));
             }
         }
         return reasons;

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.OutputFolder;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A correct class gets its points whatever lies beside it, and its report names the files. */
 class UntidySubmissionsTest {
@@ -62,9 +62,9 @@ class UntidySubmissionsTest {
         JsonNode report = gradeFirstTask(VERSIONS, "none");
 
         assertThat(report.get("passed").asBoolean()).isTrue();
-        assertThat(report.at("/files/graded").asText()).isEqualTo("VersionedRegister (1).java");
-        assertThat(report.at("/files/helpers")).extracting(JsonNode::asText).contains("extra/Marker.java");
-        assertThat(report.at("/files/passedOver").findValuesAsText("file"))
+        assertThat(report.at("/files/graded").asString()).isEqualTo("VersionedRegister (1).java");
+        assertThat(report.at("/files/helpers")).extracting(JsonNode::asString).contains("extra/Marker.java");
+        assertThat(report.at("/files/passedOver").findValuesAsString("file"))
                 .containsExactly(
                         "VersionedRegister - Copy.java",
                         "VersionedRegister.java",

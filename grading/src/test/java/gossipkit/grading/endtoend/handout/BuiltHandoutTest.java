@@ -3,8 +3,6 @@ package gossipkit.grading.endtoend.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a learner does with a handout: grade, and run the tests of the tasks. */
 @Tag("exhaustive")
@@ -293,7 +293,7 @@ class BuiltHandoutTest {
 
     private static String score(Ran ran) throws IOException {
         JsonNode report = new ObjectMapper().readTree(ran.out());
-        return report.get("score").asText();
+        return report.get("score").asString();
     }
 
     private static void copyReference(Path target) throws IOException {

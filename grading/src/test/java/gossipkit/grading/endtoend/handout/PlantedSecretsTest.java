@@ -3,8 +3,6 @@ package gossipkit.grading.endtoend.handout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
@@ -33,6 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A second opinion on handouts. It plants a marker in each private part of a generated project, and searches all that

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.difflib.UnifiedDiffUtils;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The features of JUnit's user guide in a learner's tests, with plain JUnit on the same mutants as the oracle. */
 @Tag("long")
@@ -69,11 +69,11 @@ class JunitFeatureKillsTest {
     @Test
     void eachMutantIsKilledByTheSameTestsAsInPlainJunit() {
         assertThat(report.get("mutants")).hasSizeGreaterThan(2).allSatisfy(mutant -> {
-            Map<String, Boolean> passed = plainJunit(mutant.get("id").asText());
+            Map<String, Boolean> passed = plainJunit(mutant.get("id").asString());
             assertThat(mutant.get("killedBy"))
-                    .as(mutant.get("id").asText())
+                    .as(mutant.get("id").asString())
                     .isNotEmpty()
-                    .map(test -> test.asText().replaceFirst(".*\\.", ""))
+                    .map(test -> test.asString().replaceFirst(".*\\.", ""))
                     .containsExactlyInAnyOrderElementsOf(passed.keySet().stream()
                             .filter(test -> !passed.get(test))
                             .toList());

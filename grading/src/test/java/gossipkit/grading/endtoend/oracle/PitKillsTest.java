@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
@@ -30,6 +28,8 @@ import org.pitest.testapi.TestGroupConfig;
 import org.pitest.util.Verbosity;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A lab of tests, with a run of PIT itself and its default mutators as the oracle. */
 @Tag("long")
@@ -133,7 +133,7 @@ class PitKillsTest {
         for (String suite : SUITES.keySet()) {
             for (JsonNode mutant : report(suite).get("mutants")) {
                 List<String> suites =
-                        killers.computeIfAbsent(mutant.get("title").asText(), any -> new ArrayList<>());
+                        killers.computeIfAbsent(mutant.get("title").asString(), any -> new ArrayList<>());
                 if (!mutant.get("killedBy").isEmpty()) {
                     suites.add(suite);
                 }

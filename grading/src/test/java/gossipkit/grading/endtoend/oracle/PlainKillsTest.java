@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.difflib.UnifiedDiffUtils;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A batch of learners' tests, with plain JUnit on the same mutants as its oracle. */
 @Tag("long")
@@ -82,12 +82,12 @@ class PlainKillsTest {
         Map<String, Boolean> onReference = plainJunit("reference", SNAIL);
 
         assertThat(report.get("mutants")).hasSize(5).allSatisfy(mutant -> {
-            String id = mutant.get("id").asText();
+            String id = mutant.get("id").asString();
             Map<String, Boolean> onMutant = plainJunit(id, sourceOf(id));
             assertThat(mutant.get("killedBy"))
                     .as(id)
                     .isNotEmpty()
-                    .map(JsonNode::asText)
+                    .map(JsonNode::asString)
                     .containsExactlyElementsOf(onReference.keySet().stream()
                             .filter(test -> onReference.get(test) && !onMutant.get(test))
                             .map("SnailTest."::concat)

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tukaani.xz.XZInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The bundle, run as the runner of Classroom 50 runs it. */
 @Tag("exhaustive")
@@ -80,9 +80,9 @@ class Classroom50Test {
 
         JsonNode result = result();
 
-        assertThat(result.get("schema").asText()).isEqualTo("classroom50/result/v1");
-        assertThat(result.get("assignment").asText()).isEqualTo("news");
-        assertThat(Instant.parse(result.get("datetime").asText())).isAfter(Instant.EPOCH);
+        assertThat(result.get("schema").asString()).isEqualTo("classroom50/result/v1");
+        assertThat(result.get("assignment").asString()).isEqualTo("news");
+        assertThat(Instant.parse(result.get("datetime").asString())).isAfter(Instant.EPOCH);
         assertThat(result.get("max-score").intValue()).isEqualTo(1_000);
         assertThat(result.findValues("score")).allMatch(JsonNode::isInt);
         int sum = result.get("tests").findValues("score").stream()

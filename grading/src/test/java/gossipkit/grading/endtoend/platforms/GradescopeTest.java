@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The autograder is unpacked and called as Gradescope does it: by root, in a container without a network. */
 @DisabledOnOs(OS.WINDOWS)
@@ -67,7 +67,7 @@ class GradescopeTest {
 
         JsonNode results = results();
         assertThat(results.get("score").asDouble())
-                .as(results.get("output").asText())
+                .as(results.get("output").asString())
                 .isEqualTo(100);
         assertThat(results.get("tests")).hasSize(Swim.LAB.exercise().items().size());
         assertThat(results.toString()).contains("hidden seed").doesNotContain(SECRET);
@@ -81,7 +81,7 @@ class GradescopeTest {
 
         JsonNode results = results();
         assertThat(results.get("score").asDouble()).isZero();
-        assertThat(results.get("output").asText()).contains("it does not compile");
+        assertThat(results.get("output").asString()).contains("it does not compile");
     }
 
     /** Submissions run as another user. */

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The manual's workflow for a course's repository. Each job gets a new checkout, and may have an empty cache. */
 @Tag("long")
@@ -40,7 +40,7 @@ class MutationWorkflowTest {
 
         Script job = Script.run(runner, commandOf(workflow), Map.of("PUBLIC", "true"));
 
-        assertThat(workflow.findValue("PUBLIC").asText()).contains("!github.event.repository.private");
+        assertThat(workflow.findValue("PUBLIC").asString()).contains("!github.event.repository.private");
         assertThat(job.status()).isEqualTo(2);
         assertThat(job.lines()).singleElement().asString().startsWith("::error::Make this repository private");
     }
@@ -94,7 +94,7 @@ class MutationWorkflowTest {
     }
 
     private static List<String> commandOf(JsonNode workflow) {
-        return List.of("bash", "-ec", workflow.findValue("run").asText());
+        return List.of("bash", "-ec", workflow.findValue("run").asString());
     }
 
     private Path checkOut(String name, String assertion, int weight) throws Exception {

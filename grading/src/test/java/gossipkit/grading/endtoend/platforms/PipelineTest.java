@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -25,6 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What runs in learners' own repositories. A shell script stands in for their kit. */
 class PipelineTest {
@@ -98,7 +98,7 @@ class PipelineTest {
         JsonNode script = file.equals(WORKFLOW) ? tree.findValue("run") : tree.at("/grade/script/0");
         return Script.run(
                 repository,
-                List.of("bash", "-ec", script.asText()),
+                List.of("bash", "-ec", script.asString()),
                 Map.of("RUNNER_TEMP", "temp", "GITHUB_STEP_SUMMARY", "summary.md"));
     }
 }

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A course with parts and a late policy gives the same marks in a batch and on Gradescope. */
 @EnabledOnOs(OS.LINUX)
@@ -59,7 +59,7 @@ class SameMarksTest {
         JsonNode results = autograde(new Upload("Ada", "versions", true, "2027-03-03T09:00"));
 
         assertThat(results.get("score").asDouble()).isStrictlyBetween(0.0, 21.0);
-        assertThat(results.get("output").asText())
+        assertThat(results.get("output").asString())
                 .startsWith("final mark: ")
                 .contains("code: 0.0 of 70", "2 days late", "CompareTest");
     }
@@ -73,7 +73,7 @@ class SameMarksTest {
                 new Upload("Cyd", "versions", true, "2027-03-04T10:30"));
         List<String> marks = new ArrayList<>();
         for (Upload upload : uploads) {
-            marks.add(autograde(upload).get("score").asText());
+            marks.add(autograde(upload).get("score").asString());
             String time = LocalDateTime.parse(upload.time()).format(BRIGHTSPACE);
             handIn(
                     upload,

@@ -2,8 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Programs;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Platforms grade a lab in which learners write only tests. */
 @Tag("exhaustive")
@@ -145,7 +145,7 @@ class TestsOnlyPackagesTest {
                                 "GITHUB_STEP_SUMMARY=../summary.md",
                                 "bash",
                                 "-ec",
-                                workflow.findValue("run").asText()));
+                                workflow.findValue("run").asString()));
         return Files.readString(folder.resolve("summary.md"));
     }
 

@@ -3,8 +3,6 @@ package gossipkit.grading.endtoend.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Resource;
@@ -39,6 +37,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What each platform shows for an upload that cannot be graded. The kit runs in this process, once for each upload.
@@ -189,7 +189,7 @@ class UploadAnswersTest {
         String script = Resource.text(Platform.class, "gradescope/run_autograder");
         run(box, script, Map.of("AUTOGRADER_ROOT", box.toString()));
         JsonNode results = JSON.readTree(box.resolve("results/results.json").toFile());
-        return new Answer(scoreIn(results), results.get("output").asText());
+        return new Answer(scoreIn(results), results.get("output").asString());
     }
 
     /** Classroom 50 publishes {@code result.json} unless the status is "error". */
@@ -235,7 +235,7 @@ class UploadAnswersTest {
     private static void runFailingJob(Path box, JsonNode script) throws Exception {
         installStandIn(box.resolve("grading/kit"));
         Map<String, String> runner = Map.of("RUNNER_TEMP", "temp", "GITHUB_STEP_SUMMARY", "summary");
-        assertThat(run(box, "set -e\n" + script.asText(), runner).status()).isNotZero();
+        assertThat(run(box, "set -e\n" + script.asString(), runner).status()).isNotZero();
     }
 
     /** The files for programs and those for people agree on whether there is a score. */

@@ -1,13 +1,12 @@
 package gossipkit.grading.endtoend.releases;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What a program that reads a file relies on: its columns, or its keys with the types of their values. */
 final class Fields {
@@ -17,14 +16,14 @@ final class Fields {
 
     private Fields() {}
 
-    static Set<String> of(Path file) throws JsonProcessingException {
+    static Set<String> of(Path file) {
         String text = TextFile.read(file);
         return file.toString().endsWith(".csv")
                 ? new TreeSet<>(List.of(text.lines().findFirst().orElseThrow().split(",")))
                 : ofJson(text);
     }
 
-    static Set<String> ofJson(String text) throws JsonProcessingException {
+    static Set<String> ofJson(String text) {
         Set<String> fields = new TreeSet<>();
         add("", new JsonMapper().readTree(text), fields);
         fields.removeIf(field -> field.matches(OPTIONAL));

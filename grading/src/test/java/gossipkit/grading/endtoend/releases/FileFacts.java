@@ -1,7 +1,5 @@
 package gossipkit.grading.endtoend.releases;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.TreeMap;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What must stay the same in a file, by name: its fields and its marks. */
 final class FileFacts {
@@ -84,20 +84,20 @@ final class FileFacts {
         for (Map.Entry<String, JsonNode> field : node.properties()) {
             String place = path + "/" + field.getKey();
             JsonNode value = field.getValue();
-            if (value.isContainerNode()) {
+            if (value.isContainer()) {
                 addMarks(place, value);
             } else if (MARK_KEYS.contains(field.getKey())) {
                 facts.put(
                         place,
                         value.isNumber()
                                 ? value.decimalValue().stripTrailingZeros().toPlainString()
-                                : value.asText());
+                                : value.asString());
             }
         }
         if (node.isArray()) {
             for (int index = 0; index < node.size(); index++) {
                 JsonNode element = node.get(index);
-                addMarks(path + "[" + element.path("id").asText(String.valueOf(index)) + "]", element);
+                addMarks(path + "[" + element.path("id").asString(String.valueOf(index)) + "]", element);
             }
         }
     }

@@ -1,7 +1,5 @@
 package gossipkit.grading.cluster.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.net.Address;
 import gossipkit.swim.MemberState;
@@ -17,6 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A member in a process of its own. */
 final class MemberProcess {
@@ -107,14 +108,14 @@ final class MemberProcess {
     /** What it believes of the member with that name; empty if it knows nothing, or does not answer. */
     Optional<MemberState> beliefOf(String other) {
         return StreamSupport.stream(ask("/health/membership").path("members").spliterator(), false)
-                .filter(entry -> entry.path("name").asText().equals(other))
-                .map(entry -> MemberState.valueOf(entry.path("state").asText()))
+                .filter(entry -> entry.path("name").asString("").equals(other))
+                .map(entry -> MemberState.valueOf(entry.path("state").asString("")))
                 .findFirst();
     }
 
     /** How often it had to say that it is alive. */
     long refutations() {
-        return ask("/health/metrics").path("refutations").asLong();
+        return ask("/health/metrics").path("refutations").asLong(0);
     }
 
     private JsonNode ask(String path) {
@@ -126,7 +127,7 @@ final class MemberProcess {
             try (InputStream answer = connection.getInputStream()) {
                 return Json.MAPPER.readTree(answer);
             }
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             // It has not started yet, or has gone: then it says nothing.
             return MissingNode.getInstance();
         }

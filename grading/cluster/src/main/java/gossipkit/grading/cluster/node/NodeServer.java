@@ -1,7 +1,5 @@
 package gossipkit.grading.cluster.node;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gossipkit.grading.cluster.memberlist.IpAddress;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /** Serves what a node knows, and one page that shows it. */
 public final class NodeServer implements AutoCloseable {
@@ -137,7 +137,7 @@ public final class NodeServer implements AutoCloseable {
             Node.requireFit(tags);
             tags.forEach(node::tag);
             answer(request, OK, TEXT, "ok\n");
-        } catch (JsonProcessingException | IllegalArgumentException | NullPointerException e) {
+        } catch (JacksonException | IllegalArgumentException | NullPointerException e) {
             answer(request, BAD_REQUEST, TEXT, "send tags such as {\"role\": \"web\"}, at most 512 bytes\n");
         }
     }

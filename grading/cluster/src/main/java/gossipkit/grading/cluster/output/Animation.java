@@ -1,7 +1,6 @@
 package gossipkit.grading.cluster.output;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Rows;
 import gossipkit.grading.core.base.GraderFault;
@@ -16,6 +15,7 @@ import gossipkit.tests.simulation.Tally;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /**
  * What the page's scripts play: a recording, read once from its first event to its last. Its JSON has the fields in
@@ -104,7 +104,7 @@ public record Animation(
         try {
             // In JSON a < can only be in a string.
             return Json.MAPPER.writeValueAsString(this).replace("<", "\\u003c");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new GraderFault("a recording cannot be written as JSON", e);
         }
     }

@@ -2,8 +2,6 @@ package gossipkit.grading.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.net.Address;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The Grafana dashboard against a scrape of a running node. */
 @Timeout(300)
@@ -51,15 +51,14 @@ class DashboardTest {
     @Test
     void eachQueryFindsItsMetricsLabelsAndLabelValues() {
         assertThat(dashboard.findParents("expr")).isNotEmpty().allSatisfy(target -> {
-            String query = target.get("expr").asText();
-            List<String> labels =
-                    matches(
-                                    "(?<=by \\()\\w+|(?<=\\{\\{)\\w+|\\w+(?==~)",
-                                    query + target.path("legendFormat").asText())
-                            .stream()
-                            .map(MatchResult::group)
-                            .filter(label -> !INSTANCE.equals(label))
-                            .toList();
+            String query = target.get("expr").asString();
+            List<String> labels = matches(
+                            "(?<=by \\()\\w+|(?<=\\{\\{)\\w+|\\w+(?==~)",
+                            query + target.path("legendFormat").asString())
+                    .stream()
+                    .map(MatchResult::group)
+                    .filter(label -> !INSTANCE.equals(label))
+                    .toList();
             assertThat(matches("(\\w+)\\{([^}]*)}", query))
                     .as(query)
                     .isNotEmpty()
@@ -94,13 +93,13 @@ class DashboardTest {
     @Test
     void everyPanelAndQueryUsesTheDataSourceThatTheUserChooses() {
         JsonNode variable = dashboard.at("/templating/list/0");
-        assertThat(variable.path("type").asText()).isEqualTo("datasource");
-        String chosen = "${" + variable.path("name").asText() + "}";
+        assertThat(variable.path("type").asString()).isEqualTo("datasource");
+        String chosen = "${" + variable.path("name").asString() + "}";
         assertThat(dashboard.findParents("gridPos"))
                 .isNotEmpty()
-                .allMatch(panel -> chosen.equals(panel.at("/datasource/uid").asText()));
+                .allMatch(panel -> chosen.equals(panel.at("/datasource/uid").asString()));
         assertThat(dashboard.findValues("datasource"))
-                .allMatch(source -> chosen.equals(source.path("uid").asText()));
+                .allMatch(source -> chosen.equals(source.path("uid").asString()));
     }
 
     private static String metricOf(String sample) {

@@ -3,9 +3,6 @@ package gossipkit.grading.cluster.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Recordings;
@@ -27,6 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class AnimationTest {
 
@@ -114,9 +114,9 @@ class AnimationTest {
                         SwimTrace.noted(10, Optional.empty(), "heal"))
                 .path("marks");
 
-        assertThat(marks.findValuesAsText("text"))
+        assertThat(marks.findValuesAsString("text"))
                 .containsExactly("join: node1, node2", "partition: node1, node2", "crash: node1, node2", "heal");
-        assertThat(marks.findValuesAsText("at")).containsExactly("0", "5", "9", "10");
+        assertThat(marks.findValuesAsString("at")).containsExactly("0", "5", "9", "10");
     }
 
     @Test
@@ -166,7 +166,7 @@ class AnimationTest {
             return JsonMapper.builder()
                     .build()
                     .readTree(Animation.of(recording, 1_000, 6_000, List.of()).json());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new AssertionError(e);
         }
     }
@@ -193,7 +193,7 @@ class AnimationTest {
 
     private static List<String> texts(JsonNode columns, String column, String table) {
         return IntStream.of(numbers(columns.path(column)))
-                .mapToObj(number -> columns.path(table).get(number).asText())
+                .mapToObj(number -> columns.path(table).get(number).asString())
                 .toList();
     }
 

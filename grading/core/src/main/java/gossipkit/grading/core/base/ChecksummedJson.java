@@ -1,10 +1,10 @@
 package gossipkit.grading.core.base;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores a grading result as one line of JSON whose first field is a checksum. The checksum covers the name of the
@@ -31,7 +31,7 @@ public final class ChecksummedJson {
             JsonNode result = Json.MAPPER.readTree("{" + fields);
             addDefaults(result);
             return Optional.of(WireText.read(result, kind));
-        } catch (JsonProcessingException anotherFormat) {
+        } catch (JacksonException anotherFormat) {
             return Optional.empty();
         }
     }
@@ -39,7 +39,7 @@ public final class ChecksummedJson {
     /** Gives the result of an earlier release today's keys. {@link WireText} fills in lists and optional values. */
     private static void addDefaults(JsonNode result) {
         for (ObjectNode report : objectsWith("bonusItems", result)) {
-            report.putIfAbsent("visiblePrinted", report.textNode(""));
+            report.putIfAbsent("visiblePrinted", report.stringNode(""));
         }
         for (ObjectNode check : objectsWith("essential", result)) {
             ObjectNode suspects = check.withObjectProperty("suspects");

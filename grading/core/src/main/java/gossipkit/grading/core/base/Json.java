@@ -1,14 +1,13 @@
 package gossipkit.grading.core.base;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The kit's Jackson mapper. */
 public final class Json {
 
-    /** Shared, so never configure it: for other settings, derive a reader, a writer or a copy. */
+    /** Its defaults are those of the stored formats: properties in declared order, enums by name, no unknown keys. */
     public static final JsonMapper MAPPER =
-            JsonMapper.builder().addModule(new Jdk8Module()).build();
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private Json() {}
 }

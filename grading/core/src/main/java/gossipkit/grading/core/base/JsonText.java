@@ -1,27 +1,29 @@
 package gossipkit.grading.core.base;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalLong;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** How every JSON file of the kit is written: the same bytes on every platform. */
 public final class JsonText {
 
     private static final DefaultIndenter INDENTER = new DefaultIndenter("  ", "\n");
     private static final Separators SEPARATORS = Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+            .withObjectEmptySeparator(" ")
             .withArrayEmptySeparator("");
     // ASCII only, so that no console or pipe with another encoding can spoil it.
     private static final ObjectWriter WRITER = Json.MAPPER
-            .writer(new DefaultPrettyPrinter(SEPARATORS)
+            .writer()
+            .with(new DefaultPrettyPrinter(SEPARATORS)
                     .withObjectIndenter(INDENTER)
                     .withArrayIndenter(INDENTER))
             .with(JsonWriteFeature.ESCAPE_NON_ASCII);
@@ -37,7 +39,7 @@ public final class JsonText {
     public static String of(ObjectNode document) {
         try {
             return WRITER.writeValueAsString(document) + "\n";
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new GraderFault("a report cannot be written as JSON", e);
         }
     }

@@ -1,10 +1,5 @@
 package gossipkit.grading.core.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.NearestNames;
@@ -24,6 +19,11 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** A value in a card, or another YAML file. Asked for what it is not, it throws an error with its line. */
 public final class CardNode {
@@ -83,7 +83,7 @@ public final class CardNode {
         if (node instanceof ScalarNode scalar) {
             return Optional.of(scalar.getValue())
                     .filter(text -> wanted.test(path + "=" + text))
-                    .map(TextNode::new);
+                    .map(StringNode::new);
         }
         if (node instanceof SequenceNode list) {
             ArrayNode array = JsonNodeFactory.instance.arrayNode();

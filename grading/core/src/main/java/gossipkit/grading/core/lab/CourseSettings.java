@@ -1,7 +1,5 @@
 package gossipkit.grading.core.lab;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import java.util.Collection;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes {@code course.yaml}. */
 public final class CourseSettings {

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.lab;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The penalty for a late submission, from the key {@code late} of {@code course.yaml}.

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * Reads the instructor's project of an imported lab from its jar, without the reference. If {@code hidden} is true, a
@@ -61,7 +62,7 @@ public final class Project {
         if (outline == null) {
             try {
                 outline = Json.MAPPER.readValue(read(Folder.INDEX, false).get(OUTLINE), ProjectOutline.class);
-            } catch (IOException e) {
+            } catch (JacksonException e) {
                 throw new GraderFault("the outline of the lab " + lab + " cannot be read: " + e.getMessage(), e);
             }
         }

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.owntests;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.compiler.TrustedCompiler;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import tools.jackson.core.JacksonException;
 
 /**
  * The reference and mutants in a handout or package of a lab where learners write only tests.
@@ -31,7 +31,7 @@ public record PublicMutants(
         return lab.project().index(FILE, false).map(lines -> {
             try {
                 return Json.MAPPER.readValue(String.join("\n", lines), PublicMutants.class);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw new GraderFault("the mutants of the lab " + lab + " cannot be read: " + e.getMessage(), e);
             }
         });

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.remote.wire.Frames;
 import java.io.EOFException;
 import java.io.IOException;
+import tools.jackson.core.JacksonException;
 
 /** A trusted process of a {@link WorkerPool}. Each frame to and from its {@link WorkerPipe} holds a record as JSON. */
 public final class Worker {
@@ -54,7 +55,7 @@ public final class Worker {
             return WorkerPipe.decode(frames.receive(), type);
         } catch (EOFException closed) {
             throw killAndExplain();
-        } catch (IOException unreadable) {
+        } catch (IOException | JacksonException unreadable) {
             kill();
             throw new Died("said something that is no report");
         }

@@ -72,7 +72,7 @@ public final class WorkerPipe {
         return frame;
     }
 
-    static <T> T decode(Decoder frame, Class<T> type) throws IOException {
+    static <T> T decode(Decoder frame, Class<T> type) {
         return WireText.read(new String(frame.takeRest(), StandardCharsets.UTF_8), type);
     }
 }

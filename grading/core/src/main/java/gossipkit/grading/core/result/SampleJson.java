@@ -1,14 +1,6 @@
 package gossipkit.grading.core.result;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.UsageError;
@@ -19,6 +11,12 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The arguments of a check as one JSON array, records as arrays of their components. They are numbers, booleans,
@@ -33,8 +31,9 @@ public final class SampleJson {
     private static final ObjectMapper MAPPER = Json.MAPPER
             .rebuild()
             .annotationIntrospector(new StepJsonFormat())
-            .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
-            .visibility(PropertyAccessor.FIELD, Visibility.ANY)
+            .changeDefaultVisibility(visible -> visible.withGetterVisibility(Visibility.NONE)
+                    .withIsGetterVisibility(Visibility.NONE)
+                    .withFieldVisibility(Visibility.ANY))
             // Generated strings may hold half a surrogate pair, which UTF-8 cannot.
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -49,7 +48,7 @@ public final class SampleJson {
         try {
             return MAPPER.writeValueAsString(
                     sample.stream().map(SampleJson::plain).toList());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new GraderFault("a check takes an argument that no token can hold: " + e.getOriginalMessage(), e);
         }
     }
@@ -74,7 +73,7 @@ public final class SampleJson {
                 arguments.add(argument(values.get(i), MAPPER.constructType(types[i])));
             }
             return arguments;
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw doesNotFit();
         }
     }

@@ -1,24 +1,24 @@
 package gossipkit.grading.core.result;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Tells Jackson how to write the steps (actions) of a history in a replay token. A record of a sealed interface becomes
@@ -29,24 +29,26 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
     @Override
-    public JsonFormat.Value findFormat(Annotated annotated) {
+    public JsonFormat.Value findFormat(MapperConfig<?> config, Annotated annotated) {
         return annotated.getRawType().isRecord()
                 ? JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)
-                : super.findFormat(annotated);
+                : super.findFormat(config, annotated);
     }
 
     @Override
-    public Object findSerializer(Annotated annotated) {
+    public Object findSerializer(MapperConfig<?> config, Annotated annotated) {
         return annotated instanceof AnnotatedClass && isWrittenWithName(annotated.getRawType())
                 ? new Writer()
-                : super.findSerializer(annotated);
+                : super.findSerializer(config, annotated);
     }
 
     @Override
-    public Object findDeserializer(Annotated annotated) {
+    public Object findDeserializer(MapperConfig<?> config, Annotated annotated) {
         Class<?> type = annotated.getRawType();
         boolean isStep = type.isInterface() && type.isSealed() || isWrittenWithName(type);
-        return annotated instanceof AnnotatedClass && isStep ? new Reader(type) : super.findDeserializer(annotated);
+        return annotated instanceof AnnotatedClass && isStep
+                ? new Reader(type)
+                : super.findDeserializer(config, annotated);
     }
 
     private static boolean isWrittenWithName(Class<?> type) {
@@ -57,7 +59,7 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
     static Optional<Class<?>> kindOf(JsonNode step, Class<?> type) {
         return recordsOf(type)
                 .filter(one -> one.isRecord()
-                        && one.getSimpleName().equals(step.path(0).asText()))
+                        && one.getSimpleName().equals(step.path(0).asString("")))
                 .findFirst();
     }
 
@@ -67,26 +69,26 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
                 : Stream.of(type);
     }
 
-    private static final class Writer extends JsonSerializer<Object> {
+    private static final class Writer extends ValueSerializer<Object> {
 
         @Override
-        public void serialize(Object step, JsonGenerator out, SerializerProvider provider) throws IOException {
+        public void serialize(Object step, JsonGenerator out, SerializationContext context) {
             out.writeStartArray();
             out.writeString(step.getClass().getSimpleName());
             try {
                 for (RecordComponent component : step.getClass().getRecordComponents()) {
                     Method accessor = component.getAccessor();
                     accessor.setAccessible(true);
-                    provider.defaultSerializeValue(accessor.invoke(step), out);
+                    context.writeValue(out, accessor.invoke(step));
                 }
             } catch (ReflectiveOperationException e) {
-                throw JsonMappingException.from(out, "cannot read " + step.getClass(), e);
+                throw DatabindException.from(out, "cannot read " + step.getClass(), e);
             }
             out.writeEndArray();
         }
     }
 
-    private static final class Reader extends JsonDeserializer<Object> {
+    private static final class Reader extends ValueDeserializer<Object> {
 
         private final Class<?> type;
 
@@ -95,18 +97,18 @@ final class StepJsonFormat extends JacksonAnnotationIntrospector {
         }
 
         @Override
-        public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public Object deserialize(JsonParser in, DeserializationContext context) {
             JsonNode json = context.readTree(in);
             try {
                 Class<?> kind = kindOf(json, type).orElseThrow(() -> new IllegalArgumentException("another name"));
                 return readStep(kind, (ArrayNode) json, context);
             } catch (ReflectiveOperationException | IllegalArgumentException e) {
-                throw JsonMappingException.from(in, "no " + type.getSimpleName(), e);
+                throw DatabindException.from(in, "no " + type.getSimpleName(), e);
             }
         }
 
         private static Object readStep(Class<?> kind, ArrayNode json, DeserializationContext context)
-                throws IOException, ReflectiveOperationException {
+                throws ReflectiveOperationException {
             RecordComponent[] components = kind.getRecordComponents();
             if (json.size() != components.length + 1) {
                 throw new IllegalArgumentException("another number of components");

@@ -1,7 +1,5 @@
 package gossipkit.grading.core.submission;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -11,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * Where a handout has an imported lab's project. Paths start at the handout's root; a folder is empty or ends in /.
@@ -51,7 +51,7 @@ public record ProjectPlace(
                 throw new UsageError(DAMAGED);
             }
             return places;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UsageError(DAMAGED, e);
         }
     }

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.autograder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -21,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads Gradescope's {@code submission_metadata.json}, to scale an upload's mark and count its late days. */
 record GradescopeMetadata(JsonNode root) {
@@ -31,7 +32,7 @@ record GradescopeMetadata(JsonNode root) {
     static GradescopeMetadata read(Path file) {
         try {
             return new GradescopeMetadata(Json.MAPPER.readTree(Files.exists(file) ? Files.readString(file) : "{}"));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw new GraderFault(file + " cannot be read: " + e.getMessage(), e);
         }
     }
@@ -42,7 +43,7 @@ record GradescopeMetadata(JsonNode root) {
             return 0;
         }
         BigDecimal total =
-                number("total_points", root.at("/assignment/total_points").asText("100"));
+                number("total_points", root.at("/assignment/total_points").asString("100"));
         // coverage.points() is the percentage of the mark that is graded here. By default it scales the total.
         BigDecimal byCourse =
                 coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));
@@ -60,9 +61,9 @@ record GradescopeMetadata(JsonNode root) {
     /** Gradescope does not document the outline of questions, so it may be missing. */
     private Optional<BigDecimal> autograderWeight() {
         for (JsonNode question : root.at("/assignment/outline")) {
-            if (question.path("type").asText().equals("ProgrammingQuestion") && question.hasNonNull("weight")) {
+            if (question.path("type").asString("").equals("ProgrammingQuestion") && question.hasNonNull("weight")) {
                 return Optional.of(
-                        number("the autograder's weight", question.get("weight").asText()));
+                        number("the autograder's weight", question.get("weight").asString("")));
             }
         }
         return Optional.empty();
@@ -98,7 +99,7 @@ record GradescopeMetadata(JsonNode root) {
     }
 
     private static Optional<LocalDateTime> time(JsonNode field, ZoneId zone) {
-        return Optional.ofNullable(field.textValue())
+        return Optional.ofNullable(field.stringValue(null))
                 .map(text -> OffsetDateTime.parse(text).atZoneSameInstant(zone).toLocalDateTime());
     }
 

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitCommand;
@@ -18,6 +16,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Takes over the jobs that other versions of the kit left in the queue. No other class reads their formats. */
 public final class JobAdoption {
@@ -97,33 +97,33 @@ public final class JobAdoption {
         JavaRelease java;
         try {
             job = Json.MAPPER.readTree(data);
-            java = JavaRelease.valueOf(job.path("java").asText(JavaRelease.JAVA_17.name()));
-        } catch (JsonProcessingException | IllegalArgumentException damaged) {
+            java = JavaRelease.valueOf(job.path("java").asString(JavaRelease.JAVA_17.name()));
+        } catch (JacksonException | IllegalArgumentException damaged) {
             return Optional.empty();
         }
-        String lab = job.path("lab").asText(Labs.FLAGSHIP);
+        String lab = job.path("lab").asString(Labs.FLAGSHIP);
         SortedMap<String, String> files = new TreeMap<>();
         job.path("files")
                 .properties()
-                .forEach(file -> files.put(file.getKey(), file.getValue().asText()));
+                .forEach(file -> files.put(file.getKey(), file.getValue().asString("")));
         if (files.isEmpty() || !Labs.has(lab)) {
             return Optional.empty();
         }
         // The first release stored even a hidden seed as its number, which --seed gives again.
         Seed seed = new Seed(
-                job.at("/key/seed/value").asLong(),
-                Optional.ofNullable(job.at("/key/seed/fingerprint").textValue()));
-        Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
+                job.at("/key/seed/value").asLong(0),
+                Optional.ofNullable(job.at("/key/seed/fingerprint").stringValue(null)));
+        Optional<String> mutants = Optional.ofNullable(job.path("mutants").stringValue(null));
         List<String> dropped =
-                job.path("dropped").valueStream().map(JsonNode::asText).toList();
-        boolean byPage = job.path("byPage").asBoolean();
+                job.path("dropped").valueStream().map(JsonNode::asString).toList();
+        boolean byPage = job.path("byPage").asBoolean(false);
         Lab graded = GradeRequest.labToGrade(lab, dropped, java, byPage);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
         GradeKey key = new GradeKey(
                 sources,
                 Fingerprint.ofSuite(lab, true),
                 seed,
-                job.at("/key/isolation").asText());
+                job.at("/key/isolation").asString(""));
         return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java, byPage));
     }
 }

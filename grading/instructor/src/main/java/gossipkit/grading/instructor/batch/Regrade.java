@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Whose grade differs between two batches, and by which checks. */
 public final class Regrade {
@@ -106,7 +106,7 @@ public final class Regrade {
         Path file = reports.resolve(onlyTests ? "tests.json" : "report.json");
         try {
             return Json.MAPPER.readTree(TextFile.read(file));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UsageError(file + " is damaged: run that batch again");
         }
     }
@@ -123,7 +123,7 @@ public final class Regrade {
     private static Optional<String> course(Path results) {
         return Table.cellsOf(results.resolve("grades.csv"), "name", "folder").stream()
                 .findFirst()
-                .map(row -> report(results, row.get(1)).path("course").textValue());
+                .map(row -> report(results, row.get(1)).path("course").stringValue(null));
     }
 
     /** @param result points and verdict; empty if the learner has no mark */
@@ -161,7 +161,7 @@ public final class Regrade {
     }
 
     private static Graded graded(JsonNode report, List<FinalMark> marks) {
-        String verdict = report.path("verdict").asText();
+        String verdict = report.path("verdict").asString("");
         if (!verdict.equals(Verdict.GRADED.name())) {
             List<FinalMark> given =
                     marks.stream().filter(mark -> !mark.result.isEmpty()).toList();
@@ -175,12 +175,12 @@ public final class Regrade {
         Map<String, String> items = new TreeMap<>();
         report.findParents("outcome")
                 .forEach(check -> passed.put(
-                        check.path("id").asText(),
-                        check.path("outcome").asText().equals(Outcome.PASSED.name())));
+                        check.path("id").asString(""),
+                        check.path("outcome").asString("").equals(Outcome.PASSED.name())));
         report.findParents("points")
-                .forEach(item ->
-                        items.put(item.path("id").asText(), item.path("points").asText()));
-        String ofChecks = report.path("score") + verdict(report.path("passed").asBoolean());
+                .forEach(item -> items.put(
+                        item.path("id").asString(""), item.path("points").asString("")));
+        String ofChecks = report.path("score") + verdict(report.path("passed").asBoolean(false));
         String finalMarks = inWords(marks, ofChecks);
         return new Graded(
                 finalMarks.isEmpty() ? ofChecks : "score " + report.path("score") + finalMarks, passed, items);

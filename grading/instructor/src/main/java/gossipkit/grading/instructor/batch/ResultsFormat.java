@@ -1,8 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
@@ -10,6 +7,9 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The record of a results folder's format. It keeps this kit out of a folder that a newer one has written. */
 public final class ResultsFormat {
@@ -53,7 +53,7 @@ public final class ResultsFormat {
                 throw new UsageError(damaged);
             }
             return format.intValue();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UsageError(damaged, e);
         }
     }

@@ -1,11 +1,5 @@
 package gossipkit.grading.instructor.card;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.KitVersion;
@@ -24,6 +18,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The card of a lab, for a learning platform: what the kit knows of the lab, and the facts that its author adds. */
 public final class Card {
@@ -67,7 +67,7 @@ public final class Card {
      */
     public static Lab labOf(JsonNode card) {
         JsonNode lab = card.at("/deploy/lab");
-        return Labs.whole(lab.isMissingNode() ? Labs.flagship().id() : lab.asText());
+        return Labs.whole(lab.isMissingNode() ? Labs.flagship().id() : lab.asString(""));
     }
 
     private static ObjectNode facts(KitFolder kit, Lab lab) {
@@ -129,7 +129,7 @@ public final class Card {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         try {
             return READER.readTree(TextFile.contentOf(file));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new UsageError(name + " is not JSON, see line " + line + "; " + advice);
         } catch (IOException e) {

@@ -1,13 +1,13 @@
 package gossipkit.grading.instructor.card;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.HandoutForm;
 import java.time.Duration;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The default content of a lab's {@link Card}, the JSON that describes the lab to a learning platform. */
 final class CardDefaults {

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.card;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.engine.Progress;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Whether a card is true: what it expects to pass passes, and what it expects to fail fails. */
 public final class CardVerification {
@@ -114,19 +114,19 @@ public final class CardVerification {
     }
 
     private static String name(JsonNode element) {
-        return element.path("id").asText(element.path("subject").asText());
+        return element.path("id").asString(element.path("subject").asString(""));
     }
 
     private List<String> wrongScores(JsonNode expected) {
         List<String> wrong = new ArrayList<>();
         for (JsonNode subject : expected) {
             if (subject.has("score")) {
-                String name = subject.get("subject").asText();
+                String name = subject.get("subject").asString("");
                 GradeReport report = report(name);
                 String bonus = report.bonus().toString();
                 String scored = report.score() + " and bonus " + bonus;
                 String right = subject.get("score") + " and bonus "
-                        + subject.path("bonus").asText(bonus);
+                        + subject.path("bonus").asString(bonus);
                 if (!scored.equals(right)) {
                     wrong.add(name + " gets " + scored + ", not " + right);
                 }

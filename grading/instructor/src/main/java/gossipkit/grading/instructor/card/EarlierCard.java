@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.card;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.lab.Labs;
@@ -9,6 +7,8 @@ import gossipkit.grading.core.submission.KnownMutant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A lab's {@link Card} (its JSON description for a learning platform) from another
@@ -27,8 +27,8 @@ public final class EarlierCard {
     private EarlierCard(JsonNode card) {
         this.card = card.deepCopy();
         for (JsonNode expected : this.card.at(EXPECTED_PASS)) {
-            if (expected instanceof ObjectNode one && one.path(SUBJECT).isTextual()) {
-                String subject = one.get(SUBJECT).asText();
+            if (expected instanceof ObjectNode one && one.path(SUBJECT).isString()) {
+                String subject = one.get(SUBJECT).asString("");
                 one.put(SUBJECT, subject.replaceFirst("^(mutants/variants/)([^/]+)$", "$1" + Labs.FLAGSHIP + "/$2"));
             }
         }
@@ -36,7 +36,7 @@ public final class EarlierCard {
 
     /** @return empty if this version of the kit wrote the card */
     public static Optional<EarlierCard> of(JsonNode card) {
-        String version = card.at("/deploy/kit_version").asText(KitVersion.text());
+        String version = card.at("/deploy/kit_version").asString(KitVersion.text());
         return version.equals(KitVersion.text()) ? Optional.empty() : Optional.of(new EarlierCard(card));
     }
 
@@ -51,7 +51,7 @@ public final class EarlierCard {
         List<String> notes = new ArrayList<>();
         for (KnownMutant mutant : all) {
             if (find(EXPECTED_FAIL, mutant.argument()).orElse(null) instanceof ObjectNode expected) {
-                String item = expected.path(ITEM).asText();
+                String item = expected.path(ITEM).asString("");
                 if (!item.equals(mutant.declared()) && moved.contains(mutant.id() + "\t" + item)) {
                     expected.put(ITEM, mutant.declared());
                     notes.add(mutant.argument() + " now counts for " + mutant.declared() + ", not for " + item);
@@ -66,7 +66,7 @@ public final class EarlierCard {
         List<KnownMutant> named = new ArrayList<>();
         for (KnownMutant mutant : all) {
             find(EXPECTED_FAIL, mutant.argument())
-                    .map(expected -> expected.path(ITEM).asText())
+                    .map(expected -> expected.path(ITEM).asString(""))
                     .filter(item -> Labs.whole(mutant.lab().id()).item(item).isPresent())
                     .ifPresent(item -> named.add(withDeclaredTask(mutant, item)));
         }
@@ -82,13 +82,13 @@ public final class EarlierCard {
     public void narrow(ObjectNode own) {
         own.withArray(EXPECTED_PASS)
                 .removeIf(expected ->
-                        find(EXPECTED_PASS, expected.path(SUBJECT).asText()).isEmpty());
+                        find(EXPECTED_PASS, expected.path(SUBJECT).asString("")).isEmpty());
     }
 
     private Optional<JsonNode> find(String list, String subject) {
         return card.at(list)
                 .valueStream()
-                .filter(expected -> expected.path(SUBJECT).asText().equals(subject))
+                .filter(expected -> expected.path(SUBJECT).asString("").equals(subject))
                 .findFirst();
     }
 }

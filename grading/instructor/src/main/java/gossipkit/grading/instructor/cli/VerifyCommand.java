@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
@@ -19,6 +18,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** {@code kit verify}. */
 @Command(

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -15,6 +13,7 @@ import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -22,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** What the tables and reports in a results folder say about the last run. Every release has written them. */
 final class LastTables {
@@ -45,9 +47,9 @@ final class LastTables {
         this.report = firstReport().orElse(cohort);
         // An interrupted run for another lab may have replaced reports, but no marks. The name may become a folder's.
         this.lab = Stream.of(
-                        cohort.path("exercise").asText(),
-                        json(MarkRecord.FILE).path("lab").asText(),
-                        report.path("exercise").asText(),
+                        cohort.path("exercise").asString(""),
+                        json(MarkRecord.FILE).path("lab").asString(""),
+                        report.path("exercise").asString(""),
                         OptionsFolder.in(out).text(OptionsFolder.LAB).orElse(""))
                 .filter(id -> id.matches("[\\w-]+"))
                 .findFirst()
@@ -60,17 +62,17 @@ final class LastTables {
 
     /** Whether their release saved neither options nor exports. */
     boolean predateOptions() {
-        return report.path("kit").asText().matches("1\\.[0-2]\\..*");
+        return report.path("kit").asString("").matches("1\\.[0-2]\\..*");
     }
 
     /** Whether their release saved no marks.json. */
     boolean predateMarks() {
-        return report.path("kit").asText().matches("1\\.[0-3]\\..*");
+        return report.path("kit").asString("").matches("1\\.[0-3]\\..*");
     }
 
     /** Whether their release saved no checksums of the files to upload. */
     boolean predateUploadRecord() {
-        return report.path("kit").asText().startsWith("1.");
+        return report.path("kit").asString("").startsWith("1.");
     }
 
     /** Whether a run has left marks. Without final.csv, a later release was interrupted before it had any. */
@@ -83,14 +85,14 @@ final class LastTables {
     }
 
     boolean isAnonymous() {
-        return cohort.path("anonymous").asBoolean();
+        return cohort.path("anonymous").asBoolean(false);
     }
 
     /** The seed of the code's grades, or {@code hidden}. */
     Optional<String> seed() {
         return Optional.of(cohort)
                 .filter(JsonNode::isObject)
-                .map(found -> found.path("seed").asText("hidden"));
+                .map(found -> found.path("seed").asString("hidden"));
     }
 
     /** Whether the reports have a course's name or deadline, or other points or another pass mark than that lab. */
@@ -98,9 +100,9 @@ final class LastTables {
         boolean otherPoints = report.path("items").findParents("maxPoints").stream()
                 .anyMatch(task -> plain.parts().stream()
                         .flatMap(part -> Stream.ofNullable(
-                                part.statedPoints().get(task.path("id").asText())))
+                                part.statedPoints().get(task.path("id").asString(""))))
                         .anyMatch(points ->
-                                points.compareTo(task.path("maxPoints").decimalValue()) != 0));
+                                points.compareTo(task.path("maxPoints").decimalValue(BigDecimal.ZERO)) != 0));
         return report.has("course")
                 || report.has("deadline")
                 || report.path("passMark").asInt(plain.passMark()) != plain.passMark()
@@ -135,7 +137,7 @@ final class LastTables {
                 row.get(0),
                 row.get(1),
                 row.get(1),
-                reportOf(row).path("passed").asText(),
+                reportOf(row).path("passed").asString(""),
                 ""));
     }
 
@@ -169,7 +171,7 @@ final class LastTables {
     private JsonNode json(String file) {
         try {
             return Json.MAPPER.readTree(TextFile.contentOf(out.resolve(file)));
-        } catch (IOException | InvalidPathException missingOrDamaged) {
+        } catch (IOException | JacksonException | InvalidPathException missingOrDamaged) {
             // Reports only add detail to the tables, and the batch is about to replace them.
             return MissingNode.getInstance();
         }

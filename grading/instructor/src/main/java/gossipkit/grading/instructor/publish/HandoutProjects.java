@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.Resource;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The imported labs that a handout has as standalone projects, and the pages that the kit adds for them. */
 final class HandoutProjects {

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.base.WireText;
@@ -22,6 +21,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the files of a grade, each as its own reader would: a person or a platform. */
 final class ReportReader {
@@ -76,7 +77,7 @@ final class ReportReader {
                 case "classroom.json" -> classroom(WireText.read(content, JsonNode.class));
                 default -> throw new GraderFault("no reader is known for " + name);
             };
-        } catch (ParserConfigurationException | SAXException | IOException e) {
+        } catch (ParserConfigurationException | SAXException | IOException | JacksonException e) {
             throw new GraderFault("a report cannot be read back", e);
         }
     }
@@ -92,14 +93,14 @@ final class ReportReader {
     }
 
     private static Told json(JsonNode root) {
-        if (!Verdict.valueOf(root.get("verdict").asText()).hasScore()) {
+        if (!Verdict.valueOf(root.get("verdict").asString("")).hasScore()) {
             return Told.NO_SCORE;
         }
         Map<String, BigDecimal> items = new LinkedHashMap<>();
-        if (root.get("verdict").asText().equals(GRADED)) {
+        if (root.get("verdict").asString("").equals(GRADED)) {
             root.get("items")
                     .forEach(item -> items.put(
-                            item.get("id").asText(), item.get("points").decimalValue()));
+                            item.get("id").asString(""), item.get("points").decimalValue()));
         }
         return new Told(root.get("score").decimalValue(), root.get("maxScore").decimalValue(), items);
     }
@@ -147,11 +148,11 @@ final class ReportReader {
         Map<String, BigDecimal> items = new LinkedHashMap<>();
         BigDecimal maxScore = BigDecimal.ZERO;
         for (JsonNode test : root.get("tests")) {
-            String name = test.get("name").asText();
+            String name = test.get("name").asString("");
             if (ITEM.matcher(name).matches()) {
                 items.put(name, test.get("score").decimalValue());
             }
-            maxScore = maxScore.add(test.path("max_score").decimalValue());
+            maxScore = maxScore.add(test.path("max_score").asDecimal());
         }
         return root.has("score") ? new Told(root.get("score").decimalValue(), maxScore, items) : Told.NO_SCORE;
     }
@@ -161,7 +162,7 @@ final class ReportReader {
         Map<String, BigDecimal> items = new LinkedHashMap<>();
         double sum = 0;
         for (JsonNode test : root.get("tests")) {
-            String name = test.get("name").asText().replaceAll(":.*", "");
+            String name = test.get("name").asString("").replaceAll(":.*", "");
             if (ITEM.matcher(name).matches()) {
                 items.put(name, test.get("score").decimalValue().setScale(1, RoundingMode.HALF_UP));
             }

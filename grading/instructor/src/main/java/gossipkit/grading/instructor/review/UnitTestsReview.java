@@ -32,6 +32,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import tools.jackson.core.JacksonException;
 
 /** Compiles and runs a lab's own JUnit tests and its instructions' examples for {@code kit verify}, without Maven. */
 final class UnitTestsReview {
@@ -56,7 +57,7 @@ final class UnitTestsReview {
     static Finding review(KitFolder kit, Lab lab) {
         try (TemporaryFolder work = TemporaryFolder.create("verify")) {
             return new UnitTestsReview(kit, lab, work.path()).review();
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw new GraderFault("the tests of " + lab + " cannot be run: " + e.getMessage(), e);
         }
     }

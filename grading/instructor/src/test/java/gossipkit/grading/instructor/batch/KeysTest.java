@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
@@ -65,7 +64,7 @@ class KeysTest {
     }
 
     @Test
-    void aKeyHoldsNoSecretButTellsGradesApart() throws JsonProcessingException {
+    void aKeyHoldsNoSecretButTellsGradesApart() {
         Seed seed = Seed.hidden("tinker tailor soldier");
         GradeKey key = new GradeKey("a", "b".repeat(64), seed, "none");
         assertThat(WireText.of(key) + key + key.fileName())

@@ -1,7 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.TextFile;
@@ -13,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The baselines of a course's labs. Each report writes this file, and the instructor commits a copy in the course. */
 record BaselineFile(SortedMap<String, Baseline> labs) {
@@ -36,7 +36,7 @@ record BaselineFile(SortedMap<String, Baseline> labs) {
                     .filter(found ->
                             found.labs != null && found.labs.values().stream().allMatch(BaselineFile::isWhole))
                     .orElseThrow(() -> damaged);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UsageError(damaged.getMessage(), e);
         }
     }

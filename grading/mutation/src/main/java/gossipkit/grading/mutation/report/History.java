@@ -1,7 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.WireText;
@@ -13,6 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** The reports so far in a folder, the oldest first, in short. */
 record History(List<HistoryEntry> entries) {
@@ -44,7 +45,7 @@ record History(List<HistoryEntry> entries) {
                 entries.add(HistoryEntry.read(report).orElseThrow(() -> foreign(file)));
             }
             return new History(List.copyOf(entries));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw foreign(file);
         }
     }

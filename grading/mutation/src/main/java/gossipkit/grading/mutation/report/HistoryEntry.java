@@ -1,12 +1,11 @@
 package gossipkit.grading.mutation.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.WireText;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One report of a {@link History}. Only this class knows what earlier releases have stored.
@@ -20,17 +19,17 @@ record HistoryEntry(String json, Snapshot report) {
     private static final Pattern GENERATED = Pattern.compile(".+-(boundary|call|condition|operator|result|sign)-\\d+");
 
     /** Empty if that is no whole report. */
-    static Optional<HistoryEntry> read(JsonNode stored) throws JsonProcessingException {
+    static Optional<HistoryEntry> read(JsonNode stored) {
         if (!Stream.of("checks", "mutants", "survivors").allMatch(stored::hasNonNull)) {
             return Optional.empty();
         }
-        ObjectNode filledIn = stored.deepCopy();
+        ObjectNode filledIn = stored.asObject().deepCopy();
         // Before 1.6.0, a report had no score of the written mutants. It can be counted if none was generated.
         JsonNode mutants = stored.get("mutants");
         if (!stored.hasNonNull("written")
                 && mutants.properties().stream()
                         .noneMatch(mutant -> GENERATED.matcher(mutant.getKey()).matches())) {
-            long killed = mutants.findValuesAsText("status").stream()
+            long killed = mutants.findValuesAsString("status").stream()
                     .filter("KILLED"::equals)
                     .count();
             filledIn.putObject("written").put("killed", killed).put("of", mutants.size());

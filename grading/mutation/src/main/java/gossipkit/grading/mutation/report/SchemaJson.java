@@ -1,8 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.mutation.Exclusion;
 import gossipkit.grading.mutation.MutantResult;
@@ -12,6 +9,9 @@ import gossipkit.grading.mutation.PitTarget;
 import gossipkit.grading.mutation.Survivor;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code mutation-report.json}: all mutants in the sources of the reference and the variants, as the schema of

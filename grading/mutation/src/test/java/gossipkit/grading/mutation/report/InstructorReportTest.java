@@ -2,8 +2,6 @@ package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.ValueMismatch;
@@ -28,6 +26,8 @@ import org.pitest.classinfo.ClassName;
 import org.pitest.mutationtest.engine.Location;
 import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.MutationIdentifier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class InstructorReportTest {
 
@@ -66,7 +66,7 @@ class InstructorReportTest {
                 .contains(
                         "| written mutants | 1 / 2 = 50.0 % |",
                         "| 1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;");
-        assertThat(mutants.findValuesAsText("status"))
+        assertThat(mutants.findValuesAsString("status"))
                 .containsExactly("Killed", "Survived", "Killed", "Ignored", "NoCoverage");
         assertThat(text).contains("`mutant:two`").contains("PIT: `Pinger.one | ReturnMutator | return 1;`");
     }
@@ -235,8 +235,8 @@ class InstructorReportTest {
                         "No answer differed in 12,345 calls.");
         assertThat(both.pit().variantsText()).startsWith("0 / 2 = 0.0 %");
         JsonNode file = new ObjectMapper().readTree(SchemaJson.of(both)).at("/files/variants~1bits~1Pinger.java");
-        assertThat(file.get("source").asText()).isEqualTo(SmallReport.SOURCE);
-        assertThat(file.findValuesAsText("statusReason")).last().isEqualTo("No answer differed in 12,345 calls.");
+        assertThat(file.get("source").asString()).isEqualTo(SmallReport.SOURCE);
+        assertThat(file.findValuesAsString("statusReason")).last().isEqualTo("No answer differed in 12,345 calls.");
     }
 
     @Test

@@ -1,13 +1,13 @@
 package gossipkit.grading.report.owntests;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.owntests.OwnTestResult;
 import gossipkit.grading.core.submission.UngradedCode;
 import gossipkit.grading.report.owntests.OwnTestsReport.MutantScore;
 import gossipkit.grading.report.owntests.OwnTestsReport.RuleScore;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code tests.json}: its keys and their order are a contract. */
 public final class OwnTestsJson {

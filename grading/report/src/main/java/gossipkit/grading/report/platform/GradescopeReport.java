@@ -1,8 +1,5 @@
 package gossipkit.grading.report.platform;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
@@ -15,6 +12,9 @@ import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code gradescope.json}, to be copied to {@code /autograder/results/results.json}: a box for each item, with all its
@@ -61,7 +61,7 @@ public final class GradescopeReport {
                 hintSteps,
                 Optional.of(mark),
                 account);
-        String output = root.get("output").asText()
+        String output = root.get("output").asString("")
                 + onTests.map(text -> "\nYour tests\n\n" + text).orElse("");
         return JsonText.of(root.put("output", output));
     }

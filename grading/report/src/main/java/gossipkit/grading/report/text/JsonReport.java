@@ -1,8 +1,5 @@
 package gossipkit.grading.report.text;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.diagram.Diagram;
@@ -16,6 +13,9 @@ import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Suspects;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code report.json}: its keys and their order are a contract; absent things have no key. */
 public final class JsonReport {

@@ -2,8 +2,6 @@ package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.GradeReport;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** All forms of a report tell of the bonus, and none lets it count for the score. */
 class BonusInReportsTest {
@@ -56,8 +56,8 @@ class BonusInReportsTest {
         JsonNode bonus = json(JsonReport.of(BONUS)).get("bonus");
 
         assertThat(json(JsonReport.of(BASE)).get("bonus")).hasToString("{\"score\":0.0,\"maxScore\":100}");
-        assertThat(bonus.get("score").asText()).isEqualTo("37.5");
-        assertThat(bonus.findValuesAsText("points")).containsExactly("25.0", "12.5", "0.0", "0.0");
+        assertThat(bonus.get("score").asString()).isEqualTo("37.5");
+        assertThat(bonus.findValuesAsString("points")).containsExactly("25.0", "12.5", "0.0", "0.0");
         assertThat(json(JsonReport.of(Reports.withUnusableBonus("no"))).get("bonus"))
                 .hasToString("{\"score\":0.0,\"maxScore\":100,\"reason\":\"no\"}");
     }
@@ -67,11 +67,11 @@ class BonusInReportsTest {
         JsonNode root = json(ReportFiles.of(BONUS, "exercise", 1).get("gradescope.json"));
         JsonNode box = root.get("tests").get(4);
 
-        assertThat(root.get("score").asText()).isEqualTo("13.2");
-        assertThat(box.get("name").asText()).isEqualTo("bonus: piggyback_priority");
-        assertThat(box.get("number").asText()).isEqualTo("B2");
+        assertThat(root.get("score").asString()).isEqualTo("13.2");
+        assertThat(box.get("name").asString()).isEqualTo("bonus: piggyback_priority");
+        assertThat(box.get("number").asString()).isEqualTo("B2");
         assertThat(box.has("score") || box.has("max_score")).isFalse();
-        assertThat(box.get("output").asText()).startsWith("12.5 of 25 points\n1 of 2 checks failed\n");
+        assertThat(box.get("output").asString()).startsWith("12.5 of 25 points\n1 of 2 checks failed\n");
     }
 
     @Test

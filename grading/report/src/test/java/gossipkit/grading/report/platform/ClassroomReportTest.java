@@ -2,8 +2,6 @@ package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
@@ -14,6 +12,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ClassroomReportTest {
 
@@ -35,8 +35,8 @@ class ClassroomReportTest {
     void aFaultOfTheGraderIsAnErrorWithoutAScore() throws IOException {
         JsonNode json = new JsonMapper().readTree(fileOf(Reports.ungraded(Verdict.GRADER_ERROR, "no disk")));
 
-        assertThat(json.get("status").asText()).isEqualTo("error");
-        assertThat(json.at("/tests/0/message").asText()).contains("not your fault", "no disk");
+        assertThat(json.get("status").asString()).isEqualTo("error");
+        assertThat(json.at("/tests/0/message").asString()).contains("not your fault", "no disk");
         assertThat(json.findValues("score")).isEmpty();
     }
 

@@ -2,8 +2,6 @@ package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.report.text.ReplayCommands;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class GradescopeReportTest {
 
@@ -41,23 +41,23 @@ class GradescopeReportTest {
         assertThat(root.get("score").doubleValue()).isEqualTo(13.2);
         assertThat(root.get("tests")).hasSize(3);
         JsonNode full = root.get("tests").get(0);
-        assertThat(full.get("name").asText()).isEqualTo("bootstrap");
-        assertThat(full.get("number").asText()).isEqualTo("1");
-        assertThat(full.get("status").asText()).isEqualTo("passed");
-        assertThat(full.get("output").asText()).isEqualTo("its one check passed\n");
+        assertThat(full.get("name").asString()).isEqualTo("bootstrap");
+        assertThat(full.get("number").asString()).isEqualTo("1");
+        assertThat(full.get("status").asString()).isEqualTo("passed");
+        assertThat(full.get("output").asString()).isEqualTo("its one check passed\n");
         assertThat(full.get("tags")).hasToString("[\"Basic\"]");
         JsonNode part = root.get("tests").get(1);
         assertThat(part.get("score").doubleValue()).isEqualTo(8.2);
         assertThat(part.get("max_score").intValue()).isEqualTo(15);
-        assertThat(part.get("number").asText()).isEqualTo("6");
-        assertThat(part.get("status").asText()).isEqualTo("failed");
+        assertThat(part.get("number").asString()).isEqualTo("6");
+        assertThat(part.get("status").asString()).isEqualTo("failed");
     }
 
     @Test
     void tellsOfEachFailureWhatIsWrongAndHowToGoOn() throws IOException {
         JsonNode tests = written(Reports.graded()).get("tests");
 
-        assertThat(tests.get(1).get("output").asText())
+        assertThat(tests.get(1).get("output").asString())
                 .startsWith("""
                         3 of 5 checks failed, including the essential one, 1 not run
 
@@ -75,7 +75,7 @@ class GradescopeReportTest {
                           refutation.crashed  CRASHED
                         """)
                 .contains("refutation.timed-out  TIMED OUT", "refutation.not-run  NOT RUN");
-        assertThat(tests.get(2).get("output").asText()).isEqualTo("""
+        assertThat(tests.get(2).get("output").asString()).isEqualTo("""
                 not written yet
 
                   Not written yet: where the checks stop
@@ -85,7 +85,7 @@ class GradescopeReportTest {
 
     @Test
     void saysOfTheWholeWhatNoItemSays() throws IOException {
-        assertThat(written(Reports.graded("hello")).get("output").asText())
+        assertThat(written(Reports.graded("hello")).get("output").asString())
                 .startsWith("not passed: 13.2 of 25. Task 6 is next\nGossip Kit 1.0.0  exercise (lab swim), seed 7\n")
                 .contains("Next: task 6, refutation", "Your program printed:\n    | hello\n")
                 .doesNotContain("refutation.")
@@ -108,9 +108,9 @@ class GradescopeReportTest {
             assertThat(box.get("score").doubleValue()).isZero();
         }
         assertThat(box.get("max_score").intValue()).isEqualTo(10);
-        assertThat(box.get("status").asText()).isEqualTo("failed");
+        assertThat(box.get("status").asString()).isEqualTo("failed");
         for (JsonNode told : new JsonNode[] {root, box}) {
-            String output = told.get("output").asText();
+            String output = told.get("output").asString();
             assertThat(output).contains("such a reason");
             assertThat(output.startsWith("This is not your fault")).isEqualTo(verdict == Verdict.GRADER_ERROR);
         }
@@ -119,7 +119,7 @@ class GradescopeReportTest {
     @Test
     void aBoxThatIsFullLeavesOutWholeFailuresAndCountsThem() throws IOException {
         for (JsonNode box : written(Reports.failed(100, "\u4e2d".repeat(5_000))).get("tests")) {
-            String output = box.get("output").asText();
+            String output = box.get("output").asString();
             int told = output.split("  FAILED  essential", -1).length - 1;
             assertThat(told).isPositive();
             assertThat(output.split("\n    replay    ", -1)).hasSize(told + 1);
@@ -136,9 +136,9 @@ class GradescopeReportTest {
                 .readTree(GradescopeReport.of(
                         report, ReplayCommands.inHandout("my project"), 1, ReportMark.points(report), List.of()));
         assertThat(KEYS).containsAll(keys(root));
-        assertThat(root.get("output_format").asText()).isEqualTo("text");
-        assertThat(root.get("visibility").asText()).isEqualTo("visible");
-        assertThat(root.get("stdout_visibility").asText()).isEqualTo("hidden");
+        assertThat(root.get("output_format").asString()).isEqualTo("text");
+        assertThat(root.get("visibility").asString()).isEqualTo("visible");
+        assertThat(root.get("stdout_visibility").asString()).isEqualTo("hidden");
         assertThat(root.get("tests")).isNotEmpty();
         for (JsonNode test : root.get("tests")) {
             Set<String> keys = new TreeSet<>(TEST_KEYS);
@@ -148,10 +148,10 @@ class GradescopeReportTest {
             assertThat(keys(test)).isEqualTo(keys);
             assertThat(Stream.of("score", "max_score").filter(test::has).map(test::get))
                     .allMatch(JsonNode::isNumber);
-            assertThat(test.get("status").asText()).isIn("passed", "failed");
-            assertThat(test.get("number").isTextual()).isTrue();
-            assertThat(test.get("output_format").asText()).isEqualTo("text");
-            assertThat(test.get("visibility").asText()).isEqualTo("visible");
+            assertThat(test.get("status").asString()).isIn("passed", "failed");
+            assertThat(test.get("number").isString()).isTrue();
+            assertThat(test.get("output_format").asString()).isEqualTo("text");
+            assertThat(test.get("visibility").asString()).isEqualTo("visible");
             assertThat(test.get("tags").isArray()).isTrue();
         }
         return root;
@@ -159,7 +159,7 @@ class GradescopeReportTest {
 
     private static Set<String> keys(JsonNode object) {
         Set<String> keys = new TreeSet<>();
-        object.fieldNames().forEachRemaining(keys::add);
+        keys.addAll(object.propertyNames());
         return keys;
     }
 }

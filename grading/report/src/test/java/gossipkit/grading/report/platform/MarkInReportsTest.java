@@ -2,7 +2,6 @@ package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.result.GradeReport;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** People read the mark beside the score, and platforms take the mark as the result. */
 class MarkInReportsTest {

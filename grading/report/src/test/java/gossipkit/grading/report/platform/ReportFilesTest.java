@@ -2,8 +2,6 @@ package gossipkit.grading.report.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
@@ -19,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ReportFilesTest {
 
@@ -107,8 +107,8 @@ class ReportFilesTest {
     }
 
     private static void addTexts(JsonNode node, List<String> texts) {
-        if (node.isTextual()) {
-            texts.add(node.asText());
+        if (node.isString()) {
+            texts.add(node.asString());
         }
         node.forEach(child -> addTexts(child, texts));
     }

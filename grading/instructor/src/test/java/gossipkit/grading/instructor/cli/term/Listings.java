@@ -2,8 +2,6 @@ package gossipkit.grading.instructor.cli.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Whom the outputs of one batch list. Except in final.csv, a learner appears once for each notice. */
 record Listings(String screen, Path out) {
@@ -53,15 +53,15 @@ record Listings(String screen, Path out) {
         Table.cellsOf(out.resolve("final.csv"), "learner", "final").forEach(row -> marks.put(row.get(0), row.get(1)));
         for (JsonNode notice :
                 new JsonMapper().readTree(out.resolve("class.json").toFile()).required("notices")) {
-            String who = notice.required("who").asText();
+            String who = notice.required("who").asString();
             all.add(who);
-            assertThat(notice.required("mark").asText("")).as(who).isEqualTo(marks.get(who));
-            if (counts.merge(notice.required("kind").asText(), 1, Integer::sum) <= SHOWN_OF_A_KIND) {
+            assertThat(notice.required("mark").asString("")).as(who).isEqualTo(marks.get(who));
+            if (counts.merge(notice.required("kind").asString(), 1, Integer::sum) <= SHOWN_OF_A_KIND) {
                 shown.add(who);
                 assertThat(screen)
                         .contains(
-                                who + ": " + notice.required("text").asText(),
-                                notice.required("remedy").asText());
+                                who + ": " + notice.required("text").asString(),
+                                notice.required("remedy").asString());
             }
         }
         assertThat(onPage()).as("class.html").isEqualTo(all);
