@@ -16,11 +16,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/toolchain
       # The last report, to compare with, and the results of labs that have not changed.
       - uses: actions/cache@v5
         with:

@@ -42,10 +42,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/toolchain
         with:
-          distribution: temurin
-          java-version: 25
+          cache: ""
       # The same sources and JDK give the same zip as the one that was tested.
       - run: mvn -B -ntp package -DskipTests
       - name: Attach the zip and its checksum

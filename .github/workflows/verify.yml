@@ -17,11 +17,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - run: sudo .ci/prepare-runner
       # The runner has no Wine, so this skips .ci/windows-walk. The job "laptop" uses the kit on Windows itself.
       - run: .ci/run
@@ -41,11 +37,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Use the kit in cmd
         if: runner.os == 'Windows'
         shell: cmd
