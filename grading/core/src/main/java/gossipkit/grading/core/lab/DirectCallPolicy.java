@@ -68,7 +68,9 @@ final class DirectCallPolicy {
         Class<?> checks = property.getDeclaringClass();
         boolean fitsToken = builtIn && property.getAnnotation(Check.class).direct()
                 || Stream.of(property.getParameters()).allMatch(DirectCallPolicy::fitsReplayToken);
+        boolean needsOuterInstance = checks.isMemberClass() && !Modifier.isStatic(checks.getModifiers());
         return fitsToken
+                && !needsOuterInstance
                 && isStateless(checks)
                 && (builtIn || !mayHoldSubject(checks))
                 && !SCANS.computeIfAbsent(new Scan(checks, !builtIn), Scan::needsEngine);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -146,9 +147,11 @@ class SubjectCompilerTest {
 
     @Test
     void languageOfLaterJavaIsRefused() {
-        assertThat(refused(Sources.subject(PACKAGE
-                                + "class GossipProtocol { int f(Object o) {"
-                                + " return switch (o) { case String s -> 1; default -> 0; }; } }"))
+        assertThat(refused(Swim.inJava(
+                                JavaRelease.JAVA_17,
+                                Sources.subject(PACKAGE
+                                        + "class GossipProtocol { int f(Object o) {"
+                                        + " return switch (o) { case String s -> 1; default -> 0; }; } }")))
                         .verdict())
                 .isEqualTo(Verdict.NOT_COMPILED);
     }

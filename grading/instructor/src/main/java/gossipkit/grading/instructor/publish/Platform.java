@@ -131,7 +131,7 @@ public enum Platform {
         writeFiles(out, lab, Optional.empty());
     }
 
-    /** Fits a handout's unedited workflows to its labs and their Java release, and returns their paths. */
+    /** Fits a handout's unedited workflows to its labs, and returns their paths. */
     static List<String> renewWorkflows(Path handout) {
         List<String> renewed = new ArrayList<>();
         for (Platform platform : List.of(GITHUB, GITLAB)) {
