@@ -45,7 +45,7 @@ class KeysTest {
         assertThat(labs)
                 .map(lab -> JobKind.classes(lab).hash(sources))
                 .doesNotHaveDuplicates()
-                .startsWith(GradeKey.hash(sources));
+                .endsWith(GradeKey.hash(sources));
         assertThat(labs)
                 .map(lab -> new JobKind(lab, Optional.of("mutants")).hash(sources))
                 .doesNotHaveDuplicates();

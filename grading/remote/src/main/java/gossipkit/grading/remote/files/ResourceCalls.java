@@ -61,8 +61,9 @@ public final class ResourceCalls {
         return resource == null ? null : resource.openStream();
     }
 
+    @SuppressWarnings("deprecation") // URL.of refuses a handler for the protocol file.
     private static URL urlOf(Path path) throws MalformedURLException {
-        return URL.of(PathCalls.uri(path), new URLStreamHandler() {
+        return new URL(null, PathCalls.uri(path).toString(), new URLStreamHandler() {
             @Override
             protected URLConnection openConnection(URL address) {
                 return new URLConnection(address) {
