@@ -13,6 +13,7 @@ import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.event.LocatableEvent;
 import com.sun.jdi.request.StepRequest;
+import gossipkit.grading.core.fixtures.Background;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -55,8 +56,7 @@ class DebugPortTest {
     @Test
     @Timeout(300)
     void aDebuggerWithoutBreakpointsStopsInTheFailingCallAndCanEvaluateThere() throws Exception {
-        CompletableFuture<KitRun> replay =
-                CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0", out));
+        CompletableFuture<KitRun> replay = Background.supply(() -> folder.run(REPLAY + "--debug-port 0", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));
 
         // An editor may probe the port first.
@@ -90,8 +90,7 @@ class DebugPortTest {
                 RUMOUR,
                 "publish\\(Rumour rumour\\) \\{",
                 "$0\nreturn ++depth < 20 ? publish(rumour) : null;\n}\nint depth;\nObject unused(Rumour rumour) {");
-        CompletableFuture<KitRun> replay =
-                CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
+        CompletableFuture<KitRun> replay = Background.supply(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));
 
         VirtualMachine jvm = attach(port.get());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Background;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -84,7 +85,7 @@ class GradeQueueTest {
         handIn("wait", "hers", "his");
         startWorker();
         startWorker();
-        CompletableFuture<BatchResult> batch = CompletableFuture.supplyAsync(() -> run("out"));
+        CompletableFuture<BatchResult> batch = Background.supply(() -> run("out"));
         long grading = awaitWorkerOf("wait");
         ProcessHandle lost = ProcessHandle.of(grading).orElseThrow().parent().orElseThrow();
 
@@ -150,11 +151,11 @@ class GradeQueueTest {
     void aBrokenWorkerSaysWhyAndLeavesItsJobsToABusyOne() throws Exception {
         handIn("wait");
         startWorker();
-        CompletableFuture<BatchResult> first = CompletableFuture.supplyAsync(() -> run("first"));
+        CompletableFuture<BatchResult> first = Background.supply(() -> run("first"));
         long busy = awaitWorkerOf("wait");
         Process broken = startBrokenWorker(Duration.ZERO);
         handIn("hers");
-        CompletableFuture<BatchResult> second = CompletableFuture.supplyAsync(() -> run("second"));
+        CompletableFuture<BatchResult> second = Background.supply(() -> run("second"));
 
         // These are more failures than a job gets from a worker that is alone.
         for (int failures = 0; failures < 4; failures++) {
@@ -173,7 +174,7 @@ class GradeQueueTest {
     void aJobThatFailsEverywhereNamesEachWorkerAndStopsNone() throws Exception {
         handIn("hers");
         Process paused = startBrokenWorker(Duration.ofDays(1));
-        CompletableFuture<BatchResult> batch = CompletableFuture.supplyAsync(() -> run("out"));
+        CompletableFuture<BatchResult> batch = Background.supply(() -> run("out"));
         nextNotice(paused);
         Path full = FakeBatch.fillDisk(desk);
         Process other = startWorker();

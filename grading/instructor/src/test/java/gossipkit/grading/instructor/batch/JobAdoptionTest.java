@@ -2,10 +2,13 @@ package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Lab;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,8 +90,10 @@ class JobAdoptionTest {
             new JobAdoption(queue, notices::add).adoptJobs();
             gradeOneJob(queue, Optional.empty());
             // No worker runs any more, so the batch ends only if it finds that grade.
+            Lab lab = Swim.LAB.with(JavaRelease.JAVA_17);
             FakeBatch.run(
-                    FakeBatch.order(folder.resolve("in"), folder.resolve("out")), new QueuedGraders(queue, () -> {}));
+                    FakeBatch.order(lab, folder.resolve("in"), folder.resolve("out")),
+                    new QueuedGraders(queue, () -> {}));
         }
 
         assertThat(notices).singleElement().asString().contains("other versions of the kit: 1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Background;
 import gossipkit.grading.core.fixtures.Swim;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -198,7 +199,7 @@ class QueueFaultsTest {
     }
 
     private CompletableFuture<BatchResult> batch(String url, String out) {
-        return CompletableFuture.supplyAsync(() -> {
+        return Background.supply(() -> {
             try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
                 return FakeBatch.run(
                         FakeBatch.order(folder.resolve("in"), folder.resolve(out)),
