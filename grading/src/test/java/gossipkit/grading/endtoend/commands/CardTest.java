@@ -199,7 +199,7 @@ class CardTest {
         JsonNode card = card();
 
         assertThat(card.get("kit_version").asString()).isEqualTo(KitVersion.text());
-        assertThat(card.at("/metadata/language_version").asString()).isEqualTo("17");
+        assertThat(card.at("/metadata/language_version").asString()).isEqualTo("25");
         assertThat(card.at("/metadata/xp_base").asInt()).isEqualTo(200);
         assertThat(card.at("/metadata/xp_bonus_multiplier").asInt()).isEqualTo(3);
     }
