@@ -45,7 +45,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
     }
 
     String lastExported() {
-        return exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
+        return exports.isEmpty() ? "" : exports.getLast().mark();
     }
 
     /** Whether the cell is still empty, or has an earlier mark of the kit in place of the last one. */

@@ -252,7 +252,7 @@ final class ExerciseFolder {
                 .collect(Collectors.groupingBy(ExerciseSource::qualifiedName, TreeMap::new, Collectors.toList()));
         for (List<ExerciseSource> copies : byName.values()) {
             ExerciseSource first = copies.get(0);
-            ExerciseSource last = copies.get(copies.size() - 1);
+            ExerciseSource last = copies.getLast();
             sources.add(last);
             // Keep all copies that the order cannot rank. The import refuses them later if a test uses the class.
             copies.stream()

@@ -41,7 +41,7 @@ record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName)
                 .filter(check -> !check.item().bonus() || includesBonus())
                 .toList();
         return checks.stream().collect(Collectors.groupingBy(CheckInfo::type)).values().stream()
-                .sorted(Comparator.comparing(ofClass -> checks.indexOf(ofClass.get(ofClass.size() - 1))))
+                .sorted(Comparator.comparing(ofClass -> checks.indexOf(ofClass.getLast())))
                 .toList();
     }
 

@@ -34,9 +34,7 @@ final class CompactFailureView {
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);
-        hint = shown.isEmpty()
-                ? List.of()
-                : Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns);
+        hint = shown.isEmpty() ? List.of() : Labelled.lines("hint " + shown.size(), shown.getLast(), columns);
         suspiciousLines = SuspectsText.brief(check.suspects(), hints, columns);
     }
 

@@ -134,7 +134,7 @@ final class UnchangedMutants {
                 return tests.stream();
             }
             // A record pattern needs its test for the cast. The last one does not, unless an earlier match can fail.
-            JumpInsnNode last = tests.get(tests.size() - 1);
+            JumpInsnNode last = tests.getLast();
             boolean mayFail = Stream.iterate((AbstractInsnNode) start, node -> node != last, AbstractInsnNode::getNext)
                     .anyMatch(node ->
                             node instanceof JumpInsnNode && node.getOpcode() != Opcodes.GOTO && !tests.contains(node));

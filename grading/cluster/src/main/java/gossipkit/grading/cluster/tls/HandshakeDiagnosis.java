@@ -72,7 +72,7 @@ public final class HandshakeDiagnosis {
         }
         return text.contains("unable to find valid certification path") || text.contains("signature check failed")
                 ? "is not from the authority of --tls-ca."
-                : "is not valid: " + causes.get(causes.size() - 1).getMessage();
+                : "is not valid: " + causes.getLast().getMessage();
     }
 
     /** Whether the other end answers the first message of a handshake. A server with TLS hangs up on anything else. */

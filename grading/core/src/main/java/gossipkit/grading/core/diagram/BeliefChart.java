@@ -34,7 +34,7 @@ public record BeliefChart(
     public record Lane(String member, List<Span> spans) {
 
         public int lastBelief() {
-            return spans.get(spans.size() - 1).belief();
+            return spans.getLast().belief();
         }
     }
 

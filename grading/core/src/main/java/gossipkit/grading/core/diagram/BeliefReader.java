@@ -216,7 +216,7 @@ final class BeliefReader {
             int belief = change.beliefs()
                     .map(beliefs -> legend.indexOf(text(beliefs, topics)))
                     .orElse(change.down() ? Span.DOWN : Span.OTHER);
-            if (spans.isEmpty() || spans.get(spans.size() - 1).belief() != belief) {
+            if (spans.isEmpty() || spans.getLast().belief() != belief) {
                 spans.add(new Span(change.at(), belief));
             }
         }

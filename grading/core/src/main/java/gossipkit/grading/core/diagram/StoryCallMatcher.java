@@ -79,7 +79,7 @@ final class StoryCallMatcher {
                             .toList());
         } else if (event instanceof Event.Sent sent) {
             // Some stories log a message only after its receiver has returned, so the last call is the delivery.
-            sent.to().ifPresent(member -> add(index, member, List.of(calls.get(calls.size() - 1))));
+            sent.to().ifPresent(member -> add(index, member, List.of(calls.getLast())));
         } else if (event instanceof Event.Arrived arrived && sendIndexByMessage.containsKey(arrived.number())) {
             int sendIndex = sendIndexByMessage.get(arrived.number());
             Event.Sent sent = (Event.Sent) events.get(sendIndex);
@@ -98,7 +98,7 @@ final class StoryCallMatcher {
             pendingTimers(call, timer.name()).add(new Pending(call.number(), now, timer.delay()));
             timers.add("sets timer \"" + timer.name() + "\" for " + timer.delay());
         }
-        Optional<RecordedCall.State> last = calls.get(calls.size() - 1).state();
+        Optional<RecordedCall.State> last = calls.getLast().state();
         Optional<RecordedCall.State> state =
                 call.state().flatMap(first -> last.map(end -> new RecordedCall.State(first.before(), end.after())));
         byEvent.put(

@@ -34,8 +34,7 @@ final class TurningPoints {
         points.addAll(timersSetBy(rows, changes));
 
         int lastFault = where(rows, row -> row.mark() == DiagramRow.CRASH || row.mark() == DiagramRow.NOTE)
-                .filter(index ->
-                        rows.get(index).at() < rows.get(rows.size() - 1).at())
+                .filter(index -> rows.get(index).at() < rows.getLast().at())
                 .max()
                 .orElse(0);
         where(rows, changesBelief).filter(index -> index > lastFault).min().ifPresent(points::add);

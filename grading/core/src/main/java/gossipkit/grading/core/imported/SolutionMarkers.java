@@ -123,8 +123,7 @@ public final class SolutionMarkers {
                 break;
             } else if (isJava && first.is(CLOSES) && first.isUnmistakable()) {
                 // The opening marker is missing or misspelt, so all the text before may be private.
-                int start =
-                        regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
+                int start = regions.isEmpty() ? 0 : regions.getLast().end();
                 regions.add(new Region(start, first.end(), first.isSolution(), ""));
             } else if (!stubCode(first).isEmpty()) {
                 regions.add(new Region(first.start(), first.end(), true, stubCode(first)));

@@ -62,7 +62,7 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
 
     /** The class on whose instance the method runs. */
     public Class<?> owner() {
-        return nested.isEmpty() ? type : nested.get(nested.size() - 1);
+        return nested.isEmpty() ? type : nested.getLast();
     }
 
     /** The check's id, before clashes with other checks are resolved. */

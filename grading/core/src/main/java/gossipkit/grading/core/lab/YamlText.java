@@ -102,7 +102,7 @@ public final class YamlText {
         if (contentLinesAbove.isEmpty()) {
             return typoIn(line);
         }
-        int previous = contentLinesAbove.get(contentLinesAbove.size() - 1);
+        int previous = contentLinesAbove.getLast();
         boolean sameLevel = line < lines.size() && indent(previous) == indent(line);
         return typoIn(contentLinesAbove.get(0))
                 .or(() -> sameLevel ? typoIn(previous) : Optional.empty())

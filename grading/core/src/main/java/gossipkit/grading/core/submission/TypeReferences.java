@@ -108,8 +108,8 @@ public final class TypeReferences {
         if (JavaLexer.at(tokens, start + 2 * name.size()).equals("*")) {
             importedPackages.add(String.join(".", name));
         } else if (!isStatic && !name.isEmpty()) {
-            scopes.getLast().declared().add(name.get(name.size() - 1));
-            importedTypes.add(name.get(name.size() - 1));
+            scopes.getLast().declared().add(name.getLast());
+            importedTypes.add(name.getLast());
         }
         // A name of n parts has 2n - 1 tokens, with its dots.
         return start - index + Math.max(0, 2 * name.size() - 1);
@@ -125,7 +125,7 @@ public final class TypeReferences {
             scopes.getFirst().used().add(name.get(0));
         }
         mayDeclareTests |=
-                previous.equals("@") && TestMethods.ANNOTATIONS.stream().anyMatch(name.get(name.size() - 1)::endsWith);
+                previous.equals("@") && TestMethods.ANNOTATIONS.stream().anyMatch(name.getLast()::endsWith);
         addQualified(name);
         return 2 * name.size() - 1;
     }

@@ -78,7 +78,7 @@ public final class CloneNames {
     private boolean isPlausible(Frame frame) {
         List<String> before = NormalizedWords.of(frame.before);
         List<String> after = NormalizedWords.of(frame.after);
-        boolean followsLab = after.isEmpty() && !before.isEmpty() && isLabWord(before.get(before.size() - 1));
+        boolean followsLab = after.isEmpty() && !before.isEmpty() && isLabWord(before.getLast());
         boolean precedesLab = before.isEmpty() && !after.isEmpty() && isLabWord(after.get(0));
         return hits.get(frame) > 1 || 2 * uses.get(frame) > count || followsLab || precedesLab;
     }

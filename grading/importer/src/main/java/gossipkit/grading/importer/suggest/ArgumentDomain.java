@@ -191,7 +191,7 @@ final class ArgumentDomain {
             return Optional.of(
                     number.signum() < 0 && smallest.signum() >= 0 ? InputNovelty.NEGATIVE : InputNovelty.SMALLER);
         }
-        return Optional.of(InputNovelty.LARGER).filter(any -> number.compareTo(numbers.get(numbers.size() - 1)) > 0);
+        return Optional.of(InputNovelty.LARGER).filter(any -> number.compareTo(numbers.getLast()) > 0);
     }
 
     private Set<InputNovelty> noveltyOfText(String text) {

@@ -69,7 +69,7 @@ final class BatchRun {
         Consumer<List<Submission>> gradeCommits =
                 commits -> parts.forEach(part -> gradeCommits(commits, part, graders));
         List<Submission> chosen = gradebook.versions().choose(submissions.all(), gradeCommits);
-        BatchPipeline.ScoredReports last = parts.get(parts.size() - 1);
+        BatchPipeline.ScoredReports last = parts.getLast();
         for (BatchPipeline.ScoredReports tests : parts.subList(0, parts.size() - 1)) {
             BatchResult result = run(tests, "submissions' tests", chosen, graders);
             terminal.println("tests graded now: " + result.gradedNow());

@@ -92,7 +92,7 @@ final class CommitChoice {
         List<Long> days = new ArrayList<>(List.of(0L));
         for (long day : new TreeSet<>(
                 late.stream().map(commit -> due.lateDays(commit.time())).toList())) {
-            boolean isPointless = due.policy().costsEverything(days.get(days.size() - 1));
+            boolean isPointless = due.policy().costsEverything(days.getLast());
             if (day <= Math.max(typed, repository.daysAllowed()) && !isPointless) {
                 days.add(day);
             }

@@ -30,8 +30,7 @@ final class LastExport {
         Roster roster = Roster.of(Table.read(out.resolve(Gradebook.IMPORT), Roster.LAYOUT, warning -> {}));
         RosterFormat format = roster.format().orElseThrow();
         List<String> header = format.table().header();
-        MarkColumn column =
-                format.column(format.has(Column.text(assignment)) ? assignment : header.get(header.size() - 1));
+        MarkColumn column = format.column(format.has(Column.text(assignment)) ? assignment : header.getLast());
         // Up to 1.9.0, a row such as "Total" had a line in final.csv.
         List<List<String>> lines =
                 Table.cellsOf(out.resolve(Gradebook.MARKS), "learner", "final", "passed", "remark").stream()
@@ -64,7 +63,7 @@ final class LastExport {
         if (recorded.isEmpty()) {
             return true;
         }
-        Export last = recorded.get(recorded.size() - 1);
+        Export last = recorded.getLast();
         return !last.mark().isEmpty()
                 && !(last.mark().equals(export.mark()) && last.remark().equals(export.remark()));
     }

@@ -174,7 +174,7 @@ final class CourseInstructions {
         if (!lab.classicMistakes().isEmpty()) {
             parts.add(words.noMistake().formatted(letters(lab.classicMistakes())));
         }
-        String end = parts.remove(parts.size() - 1);
+        String end = parts.removeLast();
         return (parts.isEmpty() ? "" : String.join(", ", parts) + words.and()) + end + ".";
     }
 

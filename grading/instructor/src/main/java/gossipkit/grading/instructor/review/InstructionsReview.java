@@ -134,7 +134,7 @@ final class InstructionsReview {
             flaws.add(
                     found.isEmpty()
                             ? page.flaw(what)
-                            : page.flawAt(found.get(found.size() - 1).start(), what));
+                            : page.flawAt(found.getLast().start(), what));
         }
     }
 

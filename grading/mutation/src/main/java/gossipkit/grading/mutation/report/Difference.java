@@ -35,7 +35,7 @@ public record Difference(String file, int firstLine, int lastLine, String replac
         return new Difference(
                 file,
                 deltas.get(0).getSource().getPosition() + 1,
-                last(deltas.get(deltas.size() - 1).getSource()),
+                last(deltas.getLast().getSource()),
                 deltas.stream()
                         .flatMap(delta -> delta.getTarget().getLines().stream())
                         .collect(Collectors.joining("\n")),

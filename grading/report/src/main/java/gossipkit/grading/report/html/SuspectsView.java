@@ -43,7 +43,7 @@ public record SuspectsView(Suspects suspects) {
                 if (previous == null || !previous.isWithin(1, place) || isUnfolded(previous) != isUnfolded(place)) {
                     stretches.add(new Stretch(isUnfolded(place), new ArrayList<>()));
                 }
-                stretches.get(stretches.size() - 1).lines().add(line);
+                stretches.getLast().lines().add(line);
                 previous = place;
             }
         }

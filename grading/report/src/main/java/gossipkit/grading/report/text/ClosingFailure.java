@@ -31,8 +31,8 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
         List<String> hintAndReplay = new ArrayList<>();
         List<String> hints = check.hints(hintSteps);
         if (!hints.isEmpty()) {
-            hintAndReplay.addAll(Labelled.lines(
-                    hintSteps == 1 ? "hint" : "hint " + hints.size(), hints.get(hints.size() - 1), columns));
+            hintAndReplay.addAll(
+                    Labelled.lines(hintSteps == 1 ? "hint" : "hint " + hints.size(), hints.getLast(), columns));
         }
         hintAndReplay.addAll(failure.replay(check));
         int room = ROWS_MAX
