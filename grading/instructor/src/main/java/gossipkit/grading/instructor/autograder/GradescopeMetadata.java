@@ -42,8 +42,8 @@ record GradescopeMetadata(JsonNode root) {
         if (coverage.points() == 0) {
             return 0;
         }
-        BigDecimal total =
-                number("total_points", root.at("/assignment/total_points").asString("100"));
+        JsonNode stated = root.at("/assignment/total_points");
+        BigDecimal total = number("total_points", stated.isContainer() ? stated.toString() : stated.asString("100"));
         // coverage.points() is the percentage of the mark that is graded here. By default it scales the total.
         BigDecimal byCourse =
                 coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));

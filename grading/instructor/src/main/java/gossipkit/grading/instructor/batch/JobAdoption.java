@@ -115,7 +115,7 @@ public final class JobAdoption {
                 Optional.ofNullable(job.at("/key/seed/fingerprint").stringValue(null)));
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").stringValue(null));
         List<String> dropped =
-                job.path("dropped").valueStream().map(JsonNode::asString).toList();
+                job.path("dropped").valueStream().map(id -> id.asString("")).toList();
         boolean byPage = job.path("byPage").asBoolean(false);
         Lab graded = GradeRequest.labToGrade(lab, dropped, java, byPage);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));

@@ -7,7 +7,6 @@
 # name: Distributed Systems
 
 # The Java release of submissions, tests, your checks and your own labs: 17, 21 or 25.
-# You and your learners need a JDK that is at least as new.
 java: 25
 
 # Each lab can have these keys:
