@@ -3,7 +3,6 @@ package gossipkit.grading.watch;
 import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +13,13 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.InfoCmp.Capability;
+import org.jline.utils.NonBlockingReader;
 
 /** A terminal that is drawn anew whenever something happens, and read key by key. */
 public final class TerminalDisplay implements Display {
+
+    /** A read without a timeout holds a lock, so the terminal could not be closed before the next key. */
+    private static final long READ_MILLIS = 200;
 
     private final Terminal terminal;
     private final org.jline.utils.Display lines;
@@ -47,6 +50,8 @@ public final class TerminalDisplay implements Display {
     static TerminalDisplay on(Terminal terminal, String subject, Paint paint) {
         terminal.enterRawMode();
         terminal.puts(Capability.enter_ca_mode);
+        // The display takes the cursor to be at the top.
+        terminal.puts(Capability.cursor_home);
         terminal.puts(Capability.cursor_invisible);
         return new TerminalDisplay(terminal, subject, paint);
     }
@@ -57,14 +62,16 @@ public final class TerminalDisplay implements Display {
         terminal.handle(Terminal.Signal.INT, signal -> listener.accept(new Event.Pressed(Key.QUIT)));
         terminal.handle(Terminal.Signal.WINCH, signal -> listener.accept(new Event.Resized()));
         // The terminal may be closed before the thread starts, and then refuses to hand out its reader.
-        Reader keys = terminal.reader();
+        NonBlockingReader keys = terminal.reader();
         new DaemonThread("keys", () -> readKeys(keys, listener)).start();
     }
 
-    private static void readKeys(Reader keys, Consumer<Event> listener) {
+    private static void readKeys(NonBlockingReader keys, Consumer<Event> listener) {
         try {
-            for (int character = keys.read(); character >= 0; character = keys.read()) {
-                Key.of(character).map(Event.Pressed::new).ifPresent(listener);
+            for (int key = keys.read(READ_MILLIS); key != NonBlockingReader.EOF; key = keys.read(READ_MILLIS)) {
+                if (key != NonBlockingReader.READ_EXPIRED) {
+                    Key.of(key).map(Event.Pressed::new).ifPresent(listener);
+                }
             }
         } catch (IOException gone) {
             // As at its end.

@@ -6,15 +6,18 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.report.text.Paint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.jline.terminal.Attributes.LocalFlag;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.DumbTerminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +29,7 @@ class TerminalDisplayTest {
     private static final String ENTER_SCREEN = "\u001b[?1049h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
 
+    private static final String CURSOR_HOME = "\u001b[H";
     private static final String CLEAR_SCREEN = "\u001b[2J";
 
     private final ByteArrayOutputStream drawn = new ByteArrayOutputStream();
@@ -52,10 +56,35 @@ class TerminalDisplayTest {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void closesWhileItWaitsForAKey() throws Exception {
+        Semaphore reading = new Semaphore(0);
+        Semaphore typed = new Semaphore(0);
+        InputStream keyboard = new InputStream() {
+            @Override
+            public int read() {
+                reading.release();
+                typed.acquireUninterruptibly();
+                return -1;
+            }
+        };
+        Terminal terminal = new DumbTerminal("test", "xterm", keyboard, drawn, StandardCharsets.UTF_8);
+        try (TerminalDisplay display = TerminalDisplay.on(terminal, "exercise", Paint.PLAIN)) {
+            display.listen(_ -> {});
+            reading.acquire();
+        } finally {
+            typed.release();
+        }
+        assertThat(text()).contains(LEAVE_SCREEN);
+    }
+
+    @Test
     void drawsOnAScreenOfItsOwnAndGivesTheTerminalBack() throws IOException {
         Terminal terminal = terminal();
         TerminalDisplay display = TerminalDisplay.on(terminal, "exercise", Paint.PLAIN);
         assertThat(terminal.getAttributes().getLocalFlag(LocalFlag.ICANON)).isFalse();
+        terminal.flush();
+        assertThat(text()).containsSubsequence(ENTER_SCREEN, CURSOR_HOME);
 
         display.show(new Event.Resized(), Reports.graded(Reports.failing(Swim.item("leave"), "c")));
         assertThat(text()).contains(ENTER_SCREEN, "leave.c", "q quit").doesNotContain(LEAVE_SCREEN);
