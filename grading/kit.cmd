@@ -55,7 +55,7 @@ if not "%status%"=="0" exit /b 4
 
 :run
 rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
-"%java%" %flags% -Dfile.encoding=UTF-8 "-Dgossipkit.home=%root%" "-Dgossipkit.command=%name%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
+"%java%" %flags% -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8 "-Dgossipkit.home=%root%" "-Dgossipkit.command=%name%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
 set "status=%errorlevel%"
 for %%S in (0 130) do if "%status%"=="%%S" exit /b %%S
 for %%S in (1 2 3 4) do if "%status%"=="10%%S" exit /b %%S

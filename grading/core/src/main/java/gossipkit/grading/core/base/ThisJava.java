@@ -26,6 +26,10 @@ public final class ThisJava {
     /** The launcher sets it under {@code ulimit -v}, where Java would reserve more addresses than it may have. */
     private static final String HEAP_MAX = "gossipkit.heapMax";
 
+    /** Mockito loads an agent and uses Unsafe. The JVM's warnings of that would count as a submission's output. */
+    private static final List<String> QUIET_MOCKS =
+            List.of("-XX:+EnableDynamicAgentLoading", "--sun-misc-unsafe-memory-access=allow");
+
     private ThisJava() {}
 
     /** Where it is installed. */
@@ -57,6 +61,7 @@ public final class ThisJava {
                 new ArrayList<>(List.of(home().resolve("bin/java").toString()));
         command.addAll(QUICK_START);
         command.add(COMPILE_LARGE_METHODS);
+        command.addAll(QUIET_MOCKS);
         command.addAll(yields ? List.of() : SMALL_HEAP);
         String heapMax = System.getProperty(HEAP_MAX);
         if (heapMax != null) {
