@@ -7,6 +7,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import gossipkit.grading.core.compiler.DocComment;
 import gossipkit.grading.core.imported.SolutionMarkers;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
@@ -80,16 +81,14 @@ final class SourceSkeleton {
 
     private static boolean isNeeded(ImportTree one, Set<String> words) {
         String last = one.getQualifiedIdentifier().toString().replaceFirst(".*\\.", "");
-        return last.equals("*") ? !one.isStatic() : words.contains(last);
+        return one.isModule() || (last.equals("*") ? !one.isStatic() : words.contains(last));
     }
 
     private String javadoc(Tree declaration) {
-        if (source.trees().getDocComment(source.trees().getPath(source.unit(), declaration)) == null) {
-            return "";
-        }
-        int start = source.text().lastIndexOf("/**", source.start(declaration));
-        int end = source.text().indexOf("*/", start);
-        return isMarked(start, end) ? "" : source.text().substring(start, end).replaceAll("\n[ \t]*", "\n ") + "*/\n";
+        return DocComment.before(source.text(), source.start(declaration))
+                .filter(comment -> !isMarked(comment.start(), comment.end()))
+                .map(DocComment::unindented)
+                .orElse("");
     }
 
     private boolean isMarked(int start, int end) {
