@@ -25,7 +25,8 @@ public final class InheritedSettings {
                 .toList();
     }
 
-    private static Stream<String> flagsOf(String... names) {
+    /** The flags that pass on those system properties, where they are set. */
+    public static Stream<String> flagsOf(String... names) {
         return Stream.of(names)
                 .filter(name -> System.getProperty(name) != null)
                 .map(name -> "-D" + name + "=" + System.getProperty(name));

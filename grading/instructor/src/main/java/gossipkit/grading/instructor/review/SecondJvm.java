@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.instructor.authoring.KitProcess;
@@ -36,7 +38,10 @@ final class SecondJvm {
         try (TemporaryFolder out = TemporaryFolder.create("verify")) {
             List<String> all = new ArrayList<>(List.of(arguments));
             all.addAll(List.of("--out", out.path().toString()));
-            new Program(KitProcess.command(ELSEWHERE, all)).showingErrors().run();
+            List<String> flags = new ArrayList<>(ELSEWHERE);
+            // Replay commands name the course as the user has typed it.
+            flags.addAll(InheritedSettings.flagsOf(KitCommand.COURSE).toList());
+            new Program(KitProcess.command(flags, all)).showingErrors().run();
             return CodeSources.contents(out.path(), path -> true);
         } catch (IOException e) {
             throw new GraderFault("the second JVM cannot be heard: " + e.getMessage(), e);
