@@ -121,6 +121,8 @@ class OldCourseTest {
     @Tag("weekly")
     void itsExclusionAndMutantsGiveTheSameKills(Release release) throws Exception {
         unpack(release, "imported.zip");
+        // The older records have this file without those that sign it, so it would count as the instructor's.
+        Files.delete(folder.resolve("report/report.md"));
 
         instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
 
