@@ -16,7 +16,6 @@ import gossipkit.tests.FalseFirst;
 import gossipkit.tests.story.Story;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,10 +79,8 @@ public final class TestHostJars {
 
     private static JarOutputStream begin(Path folder, List<TestLibrary> libraries, Class<?> hook) throws IOException {
         for (Path library : TestLibrary.jars(libraries)) {
-            // As a stream, so that the copy can be changed even if the original is read-only.
-            try (InputStream bytes = Files.newInputStream(library)) {
-                Files.copy(bytes, folder.resolve(library.getFileName()));
-            }
+            // Not Files.copy: the copy must be writable even if the original is read-only.
+            Files.write(folder.resolve(library.getFileName()), Files.readAllBytes(library));
         }
         JarOutputStream jar = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(folder.resolve(KIT))));
         HostJar.addHost(jar);
