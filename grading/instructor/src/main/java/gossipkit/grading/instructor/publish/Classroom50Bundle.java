@@ -26,7 +26,7 @@ record Classroom50Bundle(RuntimeZip zip, int bytesMax) {
     /** Room for the two files beside the zip, and for the headers of tar and gzip. */
     private static final int OVERHEAD_BYTES = 16 * 1024;
 
-    private static final int XZ_PRESET = 4;
+    private static final int XZ_PRESET = 6;
 
     /**
      * Writes the zip. xz is slow, so it is used only if the plain zip is too large; {@code autograder.py} reads both.
