@@ -294,6 +294,12 @@ class CourseTest {
 
         kit(1, "grade class/ada --item merge --isolation none --out reports/one");
         kit(0, "batch class --no-mutants --jobs 1 --isolation none --out code");
+        write("class/ada/OwnTest.java", """
+                package gossipkit.exercise.versions;
+                class OwnTest {
+                    @org.junit.jupiter.api.Test void empty() { assert new VersionedRegister("a").read().values().isEmpty(); }
+                }
+                """);
         assertThat(kit(0, "batch class --tests --lab versions --unsafe --out own"))
                 .contains("Gossip 101");
         assertThat(kit(0, "compare code code")).contains("course: Gossip 101");
