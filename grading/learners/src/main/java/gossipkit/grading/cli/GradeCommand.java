@@ -173,9 +173,7 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
-        ReplayCommands commands = subject.isOfKit()
-                ? ReplayCommands.ofUser(subject.argument())
-                : ReplayCommands.ofSubmission(subject.localArgument(), Optional.of(Path.of(subject.argument())));
+        ReplayCommands commands = ReplayCommands.ofGrade(subject);
         Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, commands, hintSteps));
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.search.Subject;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -24,6 +25,13 @@ public record ReplayCommands(KitCommand kit, String subject, Optional<ReplayComm
     /** For a learner who works in a handout. */
     public static ReplayCommands inHandout(String subject) {
         return new ReplayCommands(KitCommand.IN_FILES, subject);
+    }
+
+    /** For the files of {@code kit grade}. */
+    public static ReplayCommands ofGrade(Subject subject) {
+        return subject.isOfKit()
+                ? ofUser(subject.argument())
+                : ofSubmission(subject.localArgument(), Optional.of(Path.of(subject.argument())));
     }
 
     /** For the user who has started this process. */
