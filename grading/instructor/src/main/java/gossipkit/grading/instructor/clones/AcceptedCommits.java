@@ -48,6 +48,26 @@ final class AcceptedCommits {
         }
     }
 
+    /** Adds only those last commits of that day that restore work from a day that does not cost everything. */
+    void addRestoredOn(long day) throws IOException {
+        for (Commit tip : commits.lastBefore(due.endOfDay(day), origin::isPublished)) {
+            if (!byCode.containsKey(keyOf(tip))
+                    && restoresCode(tip)
+                    && commits.history().hasWork(tip)) {
+                add(tip, lastOfItsDay(tip));
+            }
+        }
+    }
+
+    private boolean restoresCode(Commit commit) throws IOException {
+        String code = commits.history().codeOf(commit);
+        GitHistory.Condition earnsPointsWithIt = older -> !due.policy().costsEverything(due.lateDays(older.time()))
+                && commits.history().codeOf(older).equals(code);
+        return !commits.git()
+                .lastWhere(List.of(commits.head()), earnsPointsWithIt)
+                .isEmpty();
+    }
+
     private String lastOfItsDay(Commit commit) {
         long day = due.lateDays(commit.time());
         return "the last one"

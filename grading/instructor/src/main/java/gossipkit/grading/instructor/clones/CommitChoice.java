@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,9 +58,7 @@ final class CommitChoice {
 
     CloneVersions versions() throws IOException {
         List<Commit> late = lateCommits();
-        for (long day : daysThatMayWin(late)) {
-            accepted.addLastOf(day);
-        }
+        addAcceptedDays(late);
         Listed newest = accepted.addNewest();
         Map<Listed, Version> versions = new LinkedHashMap<>();
         for (Listed listed : accepted.all()) {
@@ -86,18 +85,20 @@ final class CommitChoice {
         return late;
     }
 
-    /** Day 0, and each accepted late day that has a commit. Of the days that cost everything, the first is enough. */
-    private List<Long> daysThatMayWin(List<Commit> late) {
-        long typed = repository.typedDays().orElse(0L);
-        List<Long> days = new ArrayList<>(List.of(0L));
-        for (long day : new TreeSet<>(
-                late.stream().map(commit -> due.lateDays(commit.time())).toList())) {
-            boolean isPointless = due.policy().costsEverything(days.getLast());
-            if (day <= Math.max(typed, repository.daysAllowed()) && !isPointless) {
-                days.add(day);
+    /** Day 0, and each accepted late day that has a commit. After a day that costs everything, only old code can win. */
+    private void addAcceptedDays(List<Commit> late) throws IOException {
+        long lastDay = Math.max(repository.typedDays().orElse(0L), repository.daysAllowed());
+        NavigableSet<Long> days = new TreeSet<>(List.of(0L));
+        late.forEach(commit -> days.add(due.lateDays(commit.time())));
+        long previous = 0;
+        for (long day : days.headSet(lastDay, true)) {
+            if (due.policy().costsEverything(previous)) {
+                accepted.addRestoredOn(day);
+            } else {
+                accepted.addLastOf(day);
             }
+            previous = day;
         }
-        return days;
     }
 
     private Version versionOf(Listed listed) throws IOException {

@@ -14,6 +14,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -276,6 +277,36 @@ class ClonesTest {
 
         assertThat(mark(COURSE)).doesNotContain("check ");
         assertThat(marks()).containsExactly("60.0", "50.0");
+    }
+
+    @Test
+    void restoredCodeKeepsItsTimeOnEachDayThatCostsEverything() throws Exception {
+        for (String name : List.of("ann", "bob")) {
+            commit(name, 90, EARLY);
+            commit(name, 40, IN_TIME);
+            commit(name, 50, LATE);
+            commit(name, 90, LATER);
+        }
+        commit("bob", 100, "2027-03-05T10:00:00Z");
+
+        mark(COURSE.replace("perDay: 10", "perDay: 100"));
+        assertThat(marks()).containsExactly("90.0", "90.0");
+        mark(COURSE.replace("perDay: 10", "perDay: 100, maxDays: 2"));
+        assertThat(marks()).containsExactly("40.0", "40.0");
+    }
+
+    @Test
+    void monthsOfNewCodeOnDaysThatCostEverythingCostNoMark() throws Exception {
+        commit("ann", 60, IN_TIME);
+        for (int day = 0; day < 110; day++) {
+            write(
+                    "ann/src/VersionedRegister.java",
+                    DownloadsTest.source("VersionedRegister", "int day = " + day + ";"));
+            commitAll("ann", Instant.parse(LATE).plus(Duration.ofDays(day)).toString());
+        }
+
+        assertThat(mark(COURSE.replace("perDay: 10", "perDay: 100"))).contains("no notices");
+        assertThat(marks()).containsExactly("60.0");
     }
 
     @Test
