@@ -119,7 +119,9 @@ public final class TestCourse {
     public TestCourse handIn(String... files) throws IOException {
         Path handedIn = Files.createDirectory(folder.resolve("in"));
         for (String file : files) {
-            Files.createFile(handedIn.resolve(file));
+            Path path = handedIn.resolve(file);
+            Files.createDirectories(path.getParent());
+            Files.createFile(path);
         }
         download = SubmissionDownload.in(handedIn, Optional.of(roster));
         ExportRecord exported = ExportRecord.read(folder.resolve("out"));

@@ -4,6 +4,7 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.platform.CloneNames;
 import gossipkit.grading.gradebook.platform.DownloadName;
 import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.LongerLogins;
 import gossipkit.grading.gradebook.platform.MoodleWorksheet;
 import gossipkit.grading.gradebook.platform.NameMatch;
 import gossipkit.grading.gradebook.platform.NamePartMatcher;
@@ -11,9 +12,13 @@ import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
 import gossipkit.grading.gradebook.platform.Teams.Team;
 import gossipkit.grading.gradebook.platform.TypedNameMatcher;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Finds the authors of a submission on the roster. If its name has both an id and a person's name, they must agree. */
 final class AuthorMatcher {
@@ -31,6 +36,7 @@ final class AuthorMatcher {
     private final Roster roster;
     private final Set<String> courseWords;
     private final CloneNames clones;
+    private final Set<String> longerLogins;
     private final Numbering numbering;
 
     /** How the numbers in the names of downloads relate to the ids of the roster. */
@@ -45,7 +51,18 @@ final class AuthorMatcher {
         List<String> names = all.stream().map(Submission::name).toList();
         this.courseWords = NamePartMatcher.sharedBy(names);
         this.clones = new CloneNames(roster, names);
+        this.longerLogins = LongerLogins.among(authorsOfFolders(all), roster);
         this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
+    }
+
+    private Map<String, List<Learner>> authorsOfFolders(List<Submission> all) {
+        return all.stream()
+                .filter(one -> one.learnerId().isEmpty()
+                        && one.uploads().values().stream().anyMatch(Files::isDirectory))
+                .map(Submission::name)
+                .distinct()
+                .collect(Collectors.toMap(
+                        Function.identity(), name -> ofTypedName(name).learners()));
     }
 
     /** A hand-made roster may have platform ids or student numbers. Downloads with a unique name show which. */
@@ -89,6 +106,11 @@ final class AuthorMatcher {
     private NameMatch ofPlainName(String name) {
         Optional<NameMatch> byLogin = clones.authorOf(name);
         NameMatch match = byLogin.orElseGet(() -> ofTypedName(name));
+        if (byLogin.isEmpty() && match.isSure() && longerLogins.contains(name)) {
+            String owner = match.learners().getFirst().name();
+            return NameMatch.unclear(
+                    match.learners(), "has the login of " + owner + ", but may be a longer login: " + RENAME);
+        }
         boolean mayBeLogin = byLogin.isEmpty() && match.learners().isEmpty();
         return withAdvice(match, mayBeLogin ? ADD_LOGIN + "; or else " + renamingAdvice() : renamingAdvice());
     }

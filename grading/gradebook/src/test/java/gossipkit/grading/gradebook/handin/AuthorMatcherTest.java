@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,36 @@ class AuthorMatcherTest {
                 .handIn(file, "ds-lab-ann", "ds-lab-bob", "ds-lab-owls");
 
         assertThat(course.summary()).contains("3 marks written", "1 submission fits nobody");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mary-kay ann bob, 2",
+        "kay_mary ann bob, 2",
+        "ds-lab-mary-kay ds-lab-ann ds-lab-bob, 2",
+        "mary-kay mary-jo ann, 2",
+        "kay ann bob, 3",
+        "kay-swim ann bob, 3",
+        "Alan-Kay-final ann bob, 3",
+        "4711-final ann bob, 3",
+        "kay-final ann-work bob, 3",
+        "ds2-kay ds2-ann ds1-bob ds1-cy ds1-mary-jo, 5"
+    })
+    void aFolderWithALongerLoginThanTheRostersGivesNoMark(String folders, int marks) throws IOException {
+        TestCourse course = course("""
+                        Name,Login,ID
+                        Alan Kay,kay,4711
+                        Ann Berg,ann,4712
+                        Bob Ek,bob,4713
+                        Cy Young,cy,4714
+                        Jo Sun,mary-jo,4715
+                        """)
+                .handIn(Stream.of(folders.split(" "))
+                        .map(name -> name + "/Gate.java")
+                        .toArray(String[]::new));
+
+        assertThat(course.summary()).contains(marks + " marks written");
+        assertThat(course.summary().contains("may be a longer login")).isEqualTo(marks == 2);
     }
 
     @Test
