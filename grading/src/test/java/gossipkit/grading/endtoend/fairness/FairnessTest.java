@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each correct design of {@code swim} gets the points of its tasks, and no accusation. {@code -Ddesigns=REGEX} chooses
@@ -124,6 +125,17 @@ class FairnessTest {
 
         assertThat(Result.of(report)).isEqualTo("not passed: 42.5 of 100. Task 5 is next");
         assertThat(report.withGuarantees(List.of()).works()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"6", "8"})
+    void oneClaimInEachPingKeepsTheFirstPageWhoeverIsPingedFirst(String lastTask) throws Ungradable {
+        Map<Choice, String> design =
+                Map.of(Choice.LAST_TASK, lastTask, Choice.MESSAGE_FILL, "one-update", Choice.NEWCOMER, "next");
+
+        GradeReport report = gradeFairly(BY_PAGE, design, 84, SuiteSettings.outcomesOnly());
+
+        assertThat(report.passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
     }
 
     /** Its millions of calls can use up the CPU time, as the instructions warn, so it gets more here. */

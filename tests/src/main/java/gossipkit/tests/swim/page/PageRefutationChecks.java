@@ -126,9 +126,10 @@ public class PageRefutationChecks {
     @Check(rules = "M4")
     void aClaimThatYouHearIsPassedOn(@ForAll Kind message) {
         play(6, PATIENT, 6, scene -> {
+            MemberUpdate suspicion = scene.node4.suspect(1);
             MemberUpdate[] news = {
                 scene.node3.alive(1),
-                scene.node4.suspect(1),
+                suspicion,
                 scene.peer(5).dead(1),
                 scene.peer(6).left(1)
             };
@@ -136,7 +137,11 @@ public class PageRefutationChecks {
 
             message.send(scene, scene.node2, news);
 
-            expectToSpread(scene, news);
+            // Beside other news, a correct queue may spend all turns of a suspicion on Pings to the suspect.
+            if (expectToSpread(scene, suspicion::equals, news).contains(suspicion)) {
+                message.send(scene, scene.node2, scene.node4.suspect(2));
+                expectToSpread(scene, scene.node4.suspect(2));
+            }
         });
     }
 

@@ -98,11 +98,16 @@ final class Steps {
         expect("the state of " + peer + " " + when, scene.member.state(peer)).isEqualTo(state);
     }
 
-    /**
-     * Fails unless a later period sends each claim, while all Pings are answered. Telling the suspect is not enough. In
-     * company any message will do, because the answers to the company may use up all sends.
-     */
+    /** Fails unless a later period sends each claim, while all Pings are answered. */
     static void expectToSpread(Scene scene, MemberUpdate... claims) {
+        expectToSpread(scene, unsent -> false, claims);
+    }
+
+    /**
+     * Waits until a period has sent each claim, and returns the excused ones that none has sent. Telling the suspect is
+     * not enough. In company any message will do, because the answers to the company may use up all sends.
+     */
+    static List<MemberUpdate> expectToSpread(Scene scene, Predicate<MemberUpdate> isExcused, MemberUpdate... claims) {
         List<MemberUpdate> unsent = new ArrayList<>(List.of(claims));
         unsent.removeIf(scene::hasToldCompany);
         boolean isQuiet = scene.isQuiet();
@@ -119,14 +124,16 @@ final class Steps {
         for (int period = 1; period < periods && !unsent.isEmpty(); period++) {
             scene.answeredTick();
         }
-        if (!unsent.isEmpty()) {
-            MemberUpdate claim = unsent.get(0);
+        List<MemberUpdate> missing = unsent.stream().filter(isExcused.negate()).toList();
+        if (!missing.isEmpty()) {
+            MemberUpdate claim = missing.getFirst();
             String receiver = needsOthers.test(claim) ? " to another member than the suspect" : "";
             throw new RuleBroken(
                     "M4.winner-is-queued",
                     "a tick that sends " + Wording.of(claim) + receiver,
                     "none in " + periods + " periods");
         }
+        return unsent;
     }
 
     /** Fails unless a relayed Ping and a probe that are open during the event end as they do without it. */
