@@ -162,6 +162,20 @@ class OutputsTest {
 
     @Test
     @Tag("exhaustive")
+    void aHandoutIsForTheCoursesOnlyLab() throws Exception {
+        WorkingFolder teacher = new WorkingFolder(folder);
+        write("course/course.yaml", "labs: {sets: {passMark: 60}, seal: {passMark: 60}}");
+        assertThat(teacher.kit(2, "handout out --course course")).contains("--lab with one or more of seal, sets");
+
+        write("course/course.yaml", "labs: {versions: {passMark: 60}}");
+        teacher.kit(0, "handout out --course course");
+
+        assertThat(folder.resolve("out/exercise/versions")).exists();
+        assertThat(folder.resolve("out/exercise/swim")).doesNotExist();
+    }
+
+    @Test
+    @Tag("exhaustive")
     @Tag("weekly")
     void theRunAfterShowHiddenLeavesNoReportThatNamesAHiddenCheck() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);

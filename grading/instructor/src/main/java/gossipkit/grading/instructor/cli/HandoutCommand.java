@@ -59,7 +59,7 @@ final class HandoutCommand extends Subcommand {
             paramLabel = "LAB",
             split = ",",
             description = "Labs to hand out, separated by commas, or all. Default: " + Labs.FLAGSHIP
-                    + ". With --update: labs to add.")
+                    + ", or the course's only lab. With --update: labs to add.")
     private List<String> names = List.of();
 
     @Option(
@@ -78,7 +78,7 @@ final class HandoutCommand extends Subcommand {
     }
 
     private void write() {
-        List<Lab> labs = names.isEmpty() ? List.of(Labs.flagship()) : namedLabs();
+        List<Lab> labs = names.isEmpty() ? List.of(defaultLab()) : namedLabs();
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
         requireSoundChecks(labs);
@@ -143,6 +143,19 @@ final class HandoutCommand extends Subcommand {
         }
         KitFolder kit = equipment.kit();
         return new Handout(kit.root(), labs, () -> secrets(kit));
+    }
+
+    /** Learners must not get a lab that the course does not teach. */
+    private static Lab defaultLab() {
+        List<String> taught = Labs.namesOfCourse();
+        if (taught.isEmpty() || taught.contains(Labs.FLAGSHIP)) {
+            return Labs.flagship();
+        }
+        if (taught.size() > 1) {
+            throw new UsageError(
+                    "which labs is the handout for? Add --lab with one or more of " + String.join(", ", taught));
+        }
+        return Labs.of(taught.getFirst());
     }
 
     private List<Lab> namedLabs() {
