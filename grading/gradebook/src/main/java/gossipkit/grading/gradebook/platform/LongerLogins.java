@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds folders that may belong to a stranger whose login contains that of a learner, as {@code mary-kay} contains
- * {@code kay}. A git host names all clones alike, so the sign is a word that no other folder has beside its login.
+ * {@code kay}. A git host names all clones alike, so the sign is a word that no other folder has beside its authors.
  */
 public final class LongerLogins {
 
@@ -23,29 +23,32 @@ public final class LongerLogins {
      */
     public static Set<String> among(Map<String, List<Learner>> authors, Roster roster) {
         Map<String, Set<String>> extraWords = authors.keySet().stream()
-                .collect(Collectors.toMap(Function.identity(), name -> besideLogin(name, authors.get(name), roster)));
+                .collect(Collectors.toMap(Function.identity(), name -> besideAuthors(name, authors.get(name), roster)));
         Map<String, Long> uses = extraWords.values().stream()
                 .flatMap(Set::stream)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         Set<String> unusual = authors.keySet().stream()
+                .filter(name -> authors.get(name).size() == 1
+                        && hasOnlyLoginOf(authors.get(name).getFirst(), name))
                 .filter(name -> extraWords.get(name).stream().anyMatch(word -> uses.get(word) == 1))
                 .collect(Collectors.toSet());
         return 2 * unusual.size() < authors.size() ? unusual : Set.of();
     }
 
-    /** The words that belong neither to the learner nor to the lab; none if a number or a full name shows the author. */
-    private static Set<String> besideLogin(String name, List<Learner> authors, Roster roster) {
+    /** The words of a folder's name that belong neither to its authors nor to the lab. */
+    private static Set<String> besideAuthors(String name, List<Learner> authors, Roster roster) {
         Set<String> words = new HashSet<>(NormalizedWords.of(name));
-        if (authors.size() != 1 || !hasOnlyLoginOf(authors.getFirst(), words)) {
-            return Set.of();
+        for (Learner author : authors) {
+            words.removeAll(author.nameWords());
+            author.idsAndLogins().map(NormalizedWords::of).forEach(words::removeAll);
         }
-        words.removeAll(authors.getFirst().nameWords());
-        authors.getFirst().idsAndLogins().map(NormalizedWords::of).forEach(words::removeAll);
         words.removeIf(roster.teams()::hasOnlyLabWords);
         return words;
     }
 
-    private static boolean hasOnlyLoginOf(Learner learner, Set<String> words) {
+    /** A number or a full name shows the author, whatever stands beside it. */
+    private static boolean hasOnlyLoginOf(Learner learner, String name) {
+        List<String> words = NormalizedWords.of(name);
         List<String> ids = learner.idsAndLogins()
                 .filter(id -> words.containsAll(NormalizedWords.of(id)))
                 .toList();

@@ -210,22 +210,30 @@ class AuthorMatcherTest {
         "Alan-Kay-final ann bob, 3",
         "4711-final ann bob, 3",
         "kay-final ann-work bob, 3",
+        "ds-kay ds-owls ds-foxes, 5",
+        "ds-kay ds-4712 ds-4713, 3",
+        "ds-kay ds-zed ds-yan, 1",
+        "hw-kay hw-4712 bob, 3",
         "ds2-kay ds2-ann ds1-bob ds1-cy ds1-mary-jo, 5"
     })
     void aFolderWithALongerLoginThanTheRostersGivesNoMark(String folders, int marks) throws IOException {
         TestCourse course = course("""
-                        Name,Login,ID
-                        Alan Kay,kay,4711
-                        Ann Berg,ann,4712
-                        Bob Ek,bob,4713
-                        Cy Young,cy,4714
-                        Jo Sun,mary-jo,4715
+                        Name,Login,ID,Team
+                        Alan Kay,kay,4711,
+                        Ann Berg,ann,4712,
+                        Bob Ek,bob,4713,
+                        Cy Young,cy,4714,
+                        Jo Sun,mary-jo,4715,
+                        Di Fox,di,4716,Foxes
+                        Ed Fox,ed,4717,Foxes
+                        Flo Owl,flo,4718,Owls
+                        Gil Owl,gil,4719,Owls
                         """)
                 .handIn(Stream.of(folders.split(" "))
                         .map(name -> name + "/Gate.java")
                         .toArray(String[]::new));
 
-        assertThat(course.summary()).contains(marks + " marks written");
+        assertThat(course.summary()).containsPattern(marks + " marks? written");
         assertThat(course.summary().contains("may be a longer login")).isEqualTo(marks == 2);
     }
 
