@@ -130,8 +130,15 @@ class FairnessTest {
     @ParameterizedTest
     @ValueSource(strings = {"6", "8"})
     void oneClaimInEachPingKeepsTheFirstPageWhoeverIsPingedFirst(String lastTask) throws Ungradable {
-        Map<Choice, String> design =
-                Map.of(Choice.LAST_TASK, lastTask, Choice.MESSAGE_FILL, "one-update", Choice.NEWCOMER, "next");
+        Map<Choice, String> design = Map.of(
+                Choice.LAST_TASK,
+                lastTask,
+                Choice.MESSAGE_FILL,
+                "one-update",
+                Choice.NEWCOMER,
+                "next",
+                Choice.ACTION_ORDER,
+                "shuffled");
 
         GradeReport report = gradeFairly(BY_PAGE, design, 84, SuiteSettings.outcomesOnly());
 
