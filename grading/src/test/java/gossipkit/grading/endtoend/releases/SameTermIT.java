@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(OS.LINUX)
 class SameTermIT {
 
-    private static final String LAST_RELEASE = "593efc6707b571b17c7e51c52e2513f8dc6f830d";
+    private static final String LAST_RELEASE = "8dbc476990bccffac17850e28d31c10d46a4c837";
     private static final Pattern COMMAND_IN_HELP = Pattern.compile("(?m)^  ([a-z][a-z-]*)  ");
 
     private static PlayedTerm released;

@@ -23,7 +23,7 @@ public record Token(String checkId, long seed, String sample) {
     public static final char SEPARATOR = '~';
 
     /** Goes up with each release whose checks have changed, so that a replay can tell an old token. */
-    private static final byte GENERATION = 10;
+    private static final byte GENERATION = 11;
 
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final Pattern SHAPE = Pattern.compile("([a-z0-9_.-]+)~(-?[0-9]{1,19})~([A-Za-z0-9_-]+)");
