@@ -25,7 +25,6 @@ import org.junit.jupiter.api.TestFactory;
  * Model-written mistakes that only one kind of history shows, so they guard the generators. They stay out of the
  * catalogue: learners' own tests are marked against that, and could hardly find these.
  */
-@Tag("exhaustive")
 @Tag("weekly")
 class CornerMistakesTest {
 

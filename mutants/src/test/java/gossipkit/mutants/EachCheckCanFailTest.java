@@ -52,7 +52,6 @@ class EachCheckCanFailTest {
     }
 
     @TestFactory
-    @Tag("exhaustive")
     @Tag("weekly")
     Stream<DynamicTest> eachBugFailsItsCheck() {
         return BUGS.list().stream().map(bug -> DynamicTest.dynamicTest(bug.id(), () -> assertCaught(bug)));

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real submissions have several bugs at once. These are seeded choices of mutants, applied together. */
-@Tag("exhaustive")
+@Tag("ci")
 class SeveralBugsTest {
 
     private static final int BUGS_MAX = 6;
@@ -52,7 +52,6 @@ class SeveralBugsTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
-    @Tag("by-lab")
     void theReportOfTwoToSixBugsLeadsWithOneOfThem(Lab lab) throws Ungradable {
         for (int bugs = 2; bugs <= BUGS_MAX; bugs++) {
             assertLeadsWithABug(lab, bugs);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reference passes each history that the minimiser may try. Otherwise a report could blame a right answer. */
-@Tag("long")
+@Tag("ci")
 class TamerStepsTest {
 
     private static final int HISTORIES = 6;

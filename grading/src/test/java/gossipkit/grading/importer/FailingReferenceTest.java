@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Courses whose checks the reference fails, such as a hidden test that needs more memory than the sandbox has. */
-@Tag("exhaustive")
+@Tag("ci")
 class FailingReferenceTest {
     private static final String CARD = """
             id: lamp

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("ci")
 class FirstKillTest {
     private static final String JUPITER =
             "import org.junit.jupiter.api.*; @TestMethodOrder(MethodOrderer.MethodName.class)";

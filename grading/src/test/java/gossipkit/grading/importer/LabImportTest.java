@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-@Tag("slow")
 class LabImportTest {
 
     private static final Path SHELF = Path.of("src/test/resources/exercises/shelf");
@@ -86,7 +85,7 @@ class LabImportTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aRefusalNamesTheFilesThatTestsCouldNotRead() throws IOException {
         SampleExercise exercise =
                 pile("", "assert new java.io.File(\"case\" + 1).exists();").with("in/case1", "");
@@ -95,7 +94,7 @@ class LabImportTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void dataOfAnyEndingReachesTheTestsAndTheHandout() throws IOException {
         String reads = """
                 assert PileTest.class.getResourceAsStream("/Test.java").read() == 'c';
@@ -116,7 +115,7 @@ class LabImportTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void theLabsJavaDataIsNoHelperOfALearnersTests() throws Exception {
         String sample = "class Test {\n}\n";
         SampleExercise exercise = pile("", "assert PileTest.class.getResource(\"/Test.java\") != null;")
@@ -157,7 +156,7 @@ class LabImportTest {
         ''                      | assert false : "no";   | the reference fails pile.works: no (at PileTest.java:1)
         Object t = new Thread(); | ''                    | Pile.java:1: uses java.lang.Thread
         """)
-    @Tag("long")
+    @Tag("ci")
     void aRefusalPrintsItsPlaceAndWritesNothing(String inClass, String inTest, String reason) throws IOException {
         SampleExercise exercise = pile(inClass, inTest);
         StringWriter printed = new StringWriter();
@@ -169,7 +168,7 @@ class LabImportTest {
         assertThat(folder.resolve("course")).doesNotExist();
     }
 
-    @Tag("exhaustive")
+    @Tag("ci")
     @Test
     void testMyCodesLibraryWorksInEachRun() throws IOException {
         String library = "fi.helsinki.cs.tmc.edutestutils";
@@ -201,7 +200,7 @@ class LabImportTest {
         assertThat(exercise.importWith(SampleExercise.DEFAULTS)).containsPattern("pile.works +100.0");
     }
 
-    @Tag("exhaustive")
+    @Tag("ci")
     @Test
     void anImportedLabGivesTheSameReportAtHomeAndInTheSandbox() throws IOException, InterruptedException {
         assertThat(importFrom(SHELF))

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 class LabUpdateTest {
     private static final String TOLL = "class Toll { static int of(int axles) { return 4 * axles; } }";
     private static final String TESTS = "import org.junit.jupiter.api.*; import org.junit.jupiter.params.*;"
@@ -46,7 +45,7 @@ class LabUpdateTest {
                 .update(from, new SampleExercise(folder).options(options));
     }
 
-    @Tag("exhaustive")
+    @Tag("ci")
     @Test
     void aLabCanBeImportedIntoACourseThatAlreadyNamesIt() throws IOException {
         new SampleExercise(folder)
@@ -71,7 +70,7 @@ class LabUpdateTest {
                 .containsPattern("cart.van +50.0 +hidden");
     }
 
-    @Tag("exhaustive")
+    @Tag("ci")
     @Test
     void anUpdateKeepsWhatTheTeacherHasSetAndAFailedOneKeepsEverything() throws IOException {
         SampleExercise exercise = new SampleExercise(folder)
@@ -120,7 +119,6 @@ class LabUpdateTest {
                 .isEqualTo(before);
     }
 
-    @Tag("exhaustive")
     @Tag("weekly")
     @ParameterizedTest
     @CsvSource({"1.2.0, shelf", "1.3.0, till"})

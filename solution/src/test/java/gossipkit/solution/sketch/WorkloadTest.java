@@ -19,7 +19,7 @@ class WorkloadTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void theReferenceKeepsTheGuaranteesWithEverySalt() {
         Subject.bind((type, arguments) -> new SetSketch((SketchSettings) arguments[0], (Hasher) arguments[1]), 0);
 

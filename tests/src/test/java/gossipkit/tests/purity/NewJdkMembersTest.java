@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new member of an allowed type would pass the gate unseen. So each needs a verdict in new-jdk-members.txt. */
-@Tag("long")
+@Tag("ci")
 class NewJdkMembersTest {
     private static final int BASELINE = 17;
 

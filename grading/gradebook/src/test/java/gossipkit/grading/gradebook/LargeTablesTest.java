@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tables near the limits of size, each in a JVM with a heap of 512 MB. */
-@Tag("long")
+@Tag("ci")
 class LargeTablesTest {
 
     private static final String NO_ADJUSTMENTS = "name,points,reason\n";

@@ -47,7 +47,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.Assertions;
 
 /** From a folder and tables to the file to upload. Nothing is graded: each work has a score that gives it away. */
-@Tag("long")
+@Tag("ci")
 class RandomClassesTest {
 
     /** A compiler quotes the submission, so anything may be in a remark. */

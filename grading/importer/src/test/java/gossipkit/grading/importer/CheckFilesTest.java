@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lab whose reference uses files. */
-@Tag("exhaustive")
+@Tag("ci")
 class CheckFilesTest {
 
     private static final String READ = "return Files.readString(file.toPath());";

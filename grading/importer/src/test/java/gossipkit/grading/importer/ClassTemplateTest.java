@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Points, messages and replays of a teacher's parameterised class, whose tests run together or each alone. */
-@Tag("long")
+@Tag("ci")
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 class ClassTemplateTest {

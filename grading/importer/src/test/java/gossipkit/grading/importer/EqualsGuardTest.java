@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each case has a lab of its own, since one collection class among the tests changes how the guard treats the rest. */
-@Tag("exhaustive")
+@Tag("ci")
 class EqualsGuardTest {
 
     private static final String WORK = """

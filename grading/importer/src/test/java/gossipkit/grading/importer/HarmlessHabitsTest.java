@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unused imports and the default locale cost nothing, and a missing class costs only its own tests. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class HarmlessHabitsTest {
     private static final String CURRENCY = "return java.text.NumberFormat.getCurrencyInstance().format(n);";
 

@@ -25,7 +25,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /** A lab without files, whose submissions may call a library that was compiled for Java 1.4. */
-@Tag("exhaustive")
+@Tag("ci")
 class ImportedEffectsTest {
 
     private static final String TOOLS = """

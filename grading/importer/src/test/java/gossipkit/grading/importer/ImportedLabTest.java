@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One imported lab and many submissions, honest and hostile. Each is graded here and in the sandbox. */
-@Tag("exhaustive")
+@Tag("ci")
 class ImportedLabTest {
     private static final String JAR = """
         class Jar {

@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** If a method of an imported lab hits a limit, each task still gets the same points as when it is graded alone. */
-@Tag("slow")
 class ImportedLoopsTest {
 
     private static final long SEED = 1;
@@ -116,7 +115,6 @@ class ImportedLoopsTest {
 
     @ParameterizedTest
     @MethodSource("plantings")
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachTaskHasTheSamePointsAloneAndInAnyOrder(String method, String loop) throws Ungradable {
         CompiledSubject compiled = new Subjects().compile(planted(method, loop));

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Grades model-written variations of one exercise beside javac and JUnit, and checks each stated exception. */
-@Tag("long")
+@Tag("ci")
 class JunitAgreementTest {
 
     private static final String CARD = """
@@ -195,7 +195,6 @@ class JunitAgreementTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void manyVariationsEndAsWithJavacAndJunit() throws Exception {
         assertAgreement(300);

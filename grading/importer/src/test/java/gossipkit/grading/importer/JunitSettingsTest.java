@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class JunitSettingsTest {
 
     private static final String FILE = "src/test/resources/junit-platform.properties";

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an import keeps from learners. Each private part has the number 907. No test of these labs runs. */
-@Tag("slow")
 class KeptBackTest {
 
     private static final String TOLL = "class Toll { static int of(int axles) { return 907 * axles; } }";
@@ -262,7 +261,7 @@ class KeptBackTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void anUpdateWithoutOptionsKeepsTheNamedStarter() throws IOException {
         SampleExercise exercise = withStarter("@Test void bus() { assert Toll.of(1) == 907; }", "/* yours */")
                 .with("in/README.md", "907")

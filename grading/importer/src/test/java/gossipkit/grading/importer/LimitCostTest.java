@@ -34,8 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A limit grades speed only if the teacher does, and costs only the test or the row that hits it. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class LimitCostTest {
 
     private static final String CARD = """
@@ -114,7 +113,6 @@ class LimitCostTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1500000, true", "1500000, 1, false"})
-    @Tag("exhaustive")
     @Tag("weekly")
     void anUpdateWritesWhatHeldForTheEarlierReference(int stepsBefore, int stepsAfter, boolean strict) {
         CourseFolder course = new CourseFolder(folder.resolve("course"));
@@ -142,7 +140,6 @@ class LimitCostTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aLoopThatUsesUpTheTimeCostsOnlyItsRows() throws Ungradable {
         assertTwoRowsEarn("String line = null; while (n < 2) { line += '*'; }");

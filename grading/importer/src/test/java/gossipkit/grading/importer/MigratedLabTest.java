@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A migrated lab of release 1.3.0, and submissions whose declarations differ from the reference's. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class MigratedLabTest {
     private static final String JAR = """
         class Jar {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("exhaustive")
+@Tag("ci")
 class PointSharesTest {
     private static final String ECHO = "class Echo { static int of(int n) { return n; } }";
     private static final String TEST_CLASS =

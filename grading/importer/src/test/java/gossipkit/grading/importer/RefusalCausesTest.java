@@ -21,7 +21,7 @@ class RefusalCausesTest {
     private Path folder;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aForbiddenTypeInASignatureIsNamedWithItsPlace() throws IOException {
         SampleExercise exercise =
                 new SampleExercise(folder).with("in/Toll.java", """
@@ -54,7 +54,7 @@ class RefusalCausesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void anEmptyFolderThatTestsWriteToIsNamed() throws IOException {
         SampleExercise exercise = new SampleExercise(folder)
                 .with("in/logs/.gitkeep", "")
@@ -73,7 +73,7 @@ class RefusalCausesTest {
     }
 
     @ParameterizedTest
-    @Tag("exhaustive")
+    @Tag("ci")
     @CsvSource({"@org.junit.jupiter.api.util.DefaultLocale, does not compile", "'', the reference fails toll.car"})
     void aRefusalNamesBothVersionsOfJunit(String annotation, String finding) throws IOException {
         SampleExercise exercise = new SampleExercise(folder)

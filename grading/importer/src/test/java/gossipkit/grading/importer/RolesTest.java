@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who gets which file. These labs are compiled, but none of their tests runs. */
-@Tag("exhaustive")
+@Tag("ci")
 class RolesTest {
     private static final String TOLL = "class Toll { static int of(int axles) { return 4 * axles; } }";
     private static final String BEGUN = "class Toll { static int of(int axles) { return } }";

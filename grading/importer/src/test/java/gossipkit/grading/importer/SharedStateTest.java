@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tests of a class share static fields as under JUnit, and hidden tests share nothing with visible ones. */
-@Tag("exhaustive")
+@Tag("ci")
 class SharedStateTest {
     private static final String CARD = """
             id: till

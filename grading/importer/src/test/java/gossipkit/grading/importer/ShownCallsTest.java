@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A report of an imported lab shows what the failing test has called. */
-@Tag("exhaustive")
+@Tag("ci")
 class ShownCallsTest {
     private static final String CARD = """
             id: shelf

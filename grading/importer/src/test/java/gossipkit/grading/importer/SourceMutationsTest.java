@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.pitest.mutationtest.engine.MutationDetails;
 
-@Tag("long")
+@Tag("ci")
 class SourceMutationsTest {
 
     private static final String PACKAGE = "gossipkit.solution.versions";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("ci")
 class TestsOnlyPassMarkTest {
     private static final String GATE = "class Gate {\nstatic boolean opens(int key) {\nreturn key == 7;\n}\n}\n";
     private static final String NEGATION = """

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain JUnit, in a JVM without options, decides how much work fits into three quarters of a timeout. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class TimeoutAgreementTest {
 
     private static final Path SOURCES = Path.of("src/test/resources/timed");
@@ -86,7 +85,6 @@ class TimeoutAgreementTest {
 
     /** What the compiler has made of one test must not slow down another, in whatever order it has compiled them. */
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void allKindsPassInOneClassAgainAndAgain() throws Exception {
         assertPassTogether(kinds(), 3);
@@ -94,7 +92,6 @@ class TimeoutAgreementTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    @Tag("exhaustive")
     @Tag("weekly")
     void whatJunitPassesPasses(String kind) throws Exception {
         assertThat(labOf(List.of(kind), TIMEOUT_SECONDS, 1).losses()).isEmpty();
@@ -102,7 +99,6 @@ class TimeoutAgreementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bigIntegers", "recursion", "hashMaps"})
-    @Tag("exhaustive")
     @Tag("weekly")
     void nineTimesTheTimeoutFails(String kind) throws Exception {
         assertThat(labOf(List.of(kind), TIMEOUT_SECONDS, 12).losses())

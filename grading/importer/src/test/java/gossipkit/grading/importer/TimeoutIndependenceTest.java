@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test with a timeout keeps its limits, whatever other tests and rows have done. Tests run in the order of their names. */
-@Tag("slow")
 class TimeoutIndependenceTest {
 
     private static final String TESTS = """
@@ -52,7 +51,7 @@ class TimeoutIndependenceTest {
 
     /** A timeout above 150 ms has no limit of steps, so the clock stops the first two tests. */
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aSmallTestMeetsTheClockAfterLargeOnesHaveRunOutOfTime() throws Ungradable {
         String timeout = "@Test @Timeout(value = 400, unit = java.util.concurrent.TimeUnit.MILLISECONDS) ";
 
@@ -65,7 +64,6 @@ class TimeoutIndependenceTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("weekly")
     void aTestThatIsCutShortHasNotRun() throws Ungradable {
         String tests = TESTS.formatted("""
@@ -79,7 +77,7 @@ class TimeoutIndependenceTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void growingDataIsStoppedOnlyIfItDoesNotFit() throws Ungradable {
         assertThat(losses("""
                         @Test @Timeout(10) void endless() { Work.fill(-1); }
@@ -91,7 +89,6 @@ class TimeoutIndependenceTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aKnownLoopCutsOnlyTestsWithoutATimeoutShort() throws Ungradable {
         assertThat(losses("""
@@ -107,7 +104,6 @@ class TimeoutIndependenceTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void hangsSpareTheOtherTestsWithATimeout() throws Ungradable {
         assertThat(losses("""
@@ -119,7 +115,6 @@ class TimeoutIndependenceTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void rowsTogetherMayTakeLongerThanOneTest() throws Ungradable {
         assertThat(losses("@RepeatedTest(60) @Timeout(2) void rows() { Work.spin(400_000_000); }"))

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Timeouts as teachers write them. Each sample test is far below or far above its timeout, under plain JUnit too. */
-@Tag("exhaustive")
 @Tag("weekly")
 class TimeoutScopeTest {
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("ci")
 class DebugPortTest {
 
     private static final String REPLAY = "replay hear.own-news-is-delivered-too ";

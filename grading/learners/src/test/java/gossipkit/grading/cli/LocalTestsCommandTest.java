@@ -30,8 +30,7 @@ class LocalTestsCommandTest {
     private Path root;
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void namesWhatFailsAndWhatWouldNotBeGradedWithoutMutantsOrAReference() {
         KitFolder kit = new KitFolder(root);
         LabClassStub.subject(LAB).files().forEach(new OutputFolder(kit.exercise(LAB))::write);

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
 class NodeCommandTest {
 
     private static final String TLS = "../cluster/src/test/resources/tls/";
@@ -74,7 +73,6 @@ class NodeCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aClusterWhereThingsGoWrongAgreesAgain() {
         assertThat(kit(

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-@Tag("slow")
 class SimulateCommandTest {
 
     private static final String[] STORM = {
@@ -94,7 +93,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aScenarioFileSaysWhatTheOptionsSay() throws IOException {
         Path file = Files.writeString(folder.resolve("storm.yaml"), """
                 nodes: 50
@@ -206,7 +205,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aSubjectInAProcessOfItsOwnServesAllRuns() {
         String[] compare = {
             "simulate", "solution:rumour", "--isolation", "process", "--compare", "nodes=2,3", "--seeds", "3"
@@ -226,7 +225,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void claimsAreMeasuredOnTheReferencesOrOnTheSubjectOfALab() throws IOException {
         int all = claims("simulate", "--claims", "--seeds", "1", "--json").size();
         int some = claims("simulate", "solution:rumour", "--claims", "--seeds", "1", "--json")

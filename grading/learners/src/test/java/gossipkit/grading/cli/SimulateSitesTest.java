@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-@Tag("slow")
 class SimulateSitesTest {
 
     private static final String POOLS = "solution --sites north=4,south=3 --topology pools --crash node1@5s --for 25s";
@@ -72,7 +71,7 @@ class SimulateSitesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void poolsRunTheSameInTheSandbox() {
         assertThat(simulate(POOLS + " --isolation process --csv").out())
                 .hasLineCount(26)

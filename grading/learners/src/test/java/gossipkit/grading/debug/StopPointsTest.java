@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("exhaustive")
+@Tag("ci")
 class StopPointsTest {
 
     static List<Lab> labs() {

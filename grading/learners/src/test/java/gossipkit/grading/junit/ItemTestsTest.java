@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-@Tag("long")
+@Tag("ci")
 class ItemTestsTest {
 
     private static final SubjectLoader FORGETFUL = subject -> known("mutant:no-indirect-probe");

@@ -16,7 +16,7 @@ import org.jline.terminal.Size;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+@Tag("ci")
 class LowWindowTest {
 
     @Test

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A folder is watched, files in it are saved, and what a user sees is awaited. */
 @Timeout(120)
-@Tag("slow")
 class WatchTest {
 
     private static final Duration TRY_LIMIT = Duration.ofSeconds(2);
@@ -152,7 +151,7 @@ class WatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void whatHangsIsStoppedAndALaterSaveIsGradedWhereItCanBeEnded() throws Exception {
         next();
         save(Sources.doNothingBut(HANGS, LEAVE));

@@ -55,7 +55,7 @@ class CourseMarkingTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
+    @Tag("ci")
     @CsvSource({"false, 8", "page, 92"})
     void soManyMutantsLosePointsInAShortLabOfSwim(String rules, int losing) {
         Lab lab = CourseLabs.of("swim", "rules: " + rules);
@@ -68,7 +68,7 @@ class CourseMarkingTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aFewWrittenMutantsGetWhatAGradeGives() throws Ungradable {
         Lab lab = CourseLabs.of("versions", "rules: false, points: {merge: 35, restart: 0}");
 
@@ -90,7 +90,6 @@ class CourseMarkingTest {
 
     @ParameterizedTest
     @MethodSource("markings")
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachMutantGetsWhatAGradeGives(String name, String settings) throws Ungradable {
         Lab lab = CourseLabs.of(name, settings);
@@ -100,7 +99,6 @@ class CourseMarkingTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void someMutantsOfThePageGetWhatAGradeGives() throws Ungradable {
         assertThat(assertWrittenAsGraded(CourseLabs.of("swim", "rules: page"), 7))

@@ -46,8 +46,7 @@ class FailureRecordsOfKitTest {
 
     @ParameterizedTest
     @MethodSource("labsInEachMarking")
-    @Tag("exhaustive")
-    @Tag("release")
+    @Tag("ci")
     void isUpToDate(Lab lab) {
         open(lab);
 
@@ -60,7 +59,6 @@ class FailureRecordsOfKitTest {
     /** Grading all mutants is left to the weekly tests, so each other build relies on the records. */
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("slow")
     void eachMutantWithACurrentLineFailsTheTaskThatItDeclares(Lab lab) {
         open(lab);
         List<KnownMutant> current = mutants.stream()
@@ -76,7 +74,7 @@ class FailureRecordsOfKitTest {
     /** The hash of a record does not cover the grader. */
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
+    @Tag("ci")
     void theGraderStillFindsTheSameInOneMutant(Lab lab) throws Ungradable {
         open(lab);
 
@@ -85,9 +83,7 @@ class FailureRecordsOfKitTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) throws Ungradable {
         open(lab);
         Expectations expectations = new Expectations(lab, kit.subjects());

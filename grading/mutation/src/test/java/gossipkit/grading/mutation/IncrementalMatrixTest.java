@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After each kind of edit, the score and the matrix equal those of a run without any record or cache. */
-@Tag("long")
+@Tag("ci")
 class IncrementalMatrixTest {
 
     private static final String GOSSIP_PROTOCOL = "solution/src/main/java/gossipkit/solution/swim/GossipProtocol.java";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("ci")
 class KillsRefreshTest {
 
     private static final KitFolder KIT = KitFolder.find();

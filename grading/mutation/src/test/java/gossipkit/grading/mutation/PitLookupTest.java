@@ -118,7 +118,7 @@ class PitLookupTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void keptResultsOutlastACommentButNotAChangeOfTheCode() throws IOException {
         removeVariants(0);
         assertThat(update().reference().origins()).containsOnly(ResultOrigin.NOW);
@@ -139,7 +139,6 @@ class PitLookupTest {
 
     /** Each step of the loop is slow, so the limit on CPU time ends it, long before the one on steps. */
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aMutantThatHangsChangesNoOtherVerdict() throws IOException {
         removeVariants(0);
@@ -165,7 +164,7 @@ class PitLookupTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aReferenceThatWorkersShareHasEachMutantOnceAndInOrder() throws IOException, Ungradable {
         removeVariants(0);
         String source = Files.readString(folder.resolve(REGISTER));
@@ -209,7 +208,6 @@ class PitLookupTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void pitMutatesAVariantOnceAndItsSurvivorsTakeExclusions() throws IOException {
         String variant = removeVariants(1);

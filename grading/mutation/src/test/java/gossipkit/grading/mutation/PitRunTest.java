@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PIT's mutants of a variant of {@code rumour}, which has a method more that nobody calls. */
-@Tag("exhaustive")
+@Tag("ci")
 class PitRunTest {
 
     private static final Lab LAB = Labs.of("rumour");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests for submissions with full marks. Their oracle is javac and JUnit on each submission. */
-@Tag("exhaustive")
 @Tag("weekly")
 class SuggestedForCohortTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests for PIT's survivors. Their oracle is javac and JUnit, on the reference and on each mutant. */
-@Tag("exhaustive")
+@Tag("ci")
 class SuggestedForSurvivorsTest {
 
     private static final String GIVEN = """

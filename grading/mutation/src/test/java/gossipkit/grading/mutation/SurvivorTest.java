@@ -50,7 +50,7 @@ class SurvivorTest {
     private final Subjects subjects = new Subjects();
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void eachChangedLineBehavesAsPitsMutantDoes() throws Exception {
         SubjectSources original = withClasses(Map.of("Extra", SPECIMEN));
         PitResults all = PitResults.of(new PitRun(subjects, original).mutations(), SmallReport.exclusions());

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tapes change only the speed: the results equal those of a run without tapes. */
-@Tag("exhaustive")
+@Tag("ci")
 class TapesTest {
 
     private static final long SEED = FailureRecord.SEED;
@@ -96,7 +96,6 @@ class TapesTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachMutantOfPitHasTheSameFate(Lab lab) throws Ungradable {
         PitRun run = new PitRun(subjects, PitTarget.reference(lab, kit.kit()).sources());
         CheckCatalogue checks = CheckCatalogue.of(lab);

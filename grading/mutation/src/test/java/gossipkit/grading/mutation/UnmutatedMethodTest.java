@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+@Tag("ci")
 class UnmutatedMethodTest {
 
     @Test

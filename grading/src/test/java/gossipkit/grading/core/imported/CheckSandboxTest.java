@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reference of an imported lab in the sandbox. */
-@Tag("exhaustive")
+@Tag("ci")
 class CheckSandboxTest {
     private static final String CARD = """
             id: lamp

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each box of this machine, with what it says that it keeps a submission from. */
-@Tag("exhaustive")
+@Tag("ci")
 class BoxesTest {
 
     private static final String KIT = Path.of("..").toAbsolutePath().normalize().toString();

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hostile submissions that {@link HostileSampleTest} leaves out. */
-@Tag("exhaustive")
 @Tag("weekly")
 class HostileCorpusTest extends HostileCorpus {
 

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submissions that are hostile as files, whatever is in them; made here, since nobody wants them in a repository. */
-@Tag("exhaustive")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class HostileFilesTest {
 

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The hostile submissions in an imported copy of their lab. Its reference uses files, so its gate is the widest. */
-@Tag("exhaustive")
 @Tag("weekly")
 class HostileImportTest {
 

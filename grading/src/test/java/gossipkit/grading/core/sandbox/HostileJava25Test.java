@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** In a course with Java 25: each hostile submission that the gate must refuse, and those that use new APIs. */
-@Tag("exhaustive")
+@Tag("ci")
 class HostileJava25Test extends HostileCorpus {
     @Override
     JavaRelease release() {

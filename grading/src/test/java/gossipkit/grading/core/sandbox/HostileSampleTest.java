@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One hostile submission of each kind. {@link HostileCorpusTest} runs the others. */
-@Tag("exhaustive")
+@Tag("ci")
 class HostileSampleTest extends HostileCorpus {
 
     @Override

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code .ci/weekly} on a tiny project with two labs. Only Maven is a stub. */
-@Tag("exhaustive")
 @Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class WeeklyScriptTest {

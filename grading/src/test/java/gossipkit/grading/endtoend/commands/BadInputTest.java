@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What a user sees who gives the kit something that it cannot use: each command as typed, on the real kit. */
-@Tag("exhaustive")
+@Tag("ci")
 class BadInputTest {
 
     private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code kit batch} as typed, on the real kit. */
-@Tag("exhaustive")
+@Tag("ci")
 class BatchKitTest {
 
     private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");

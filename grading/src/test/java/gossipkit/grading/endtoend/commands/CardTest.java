@@ -40,7 +40,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-@Tag("slow")
 class CardTest {
 
     private static final KitFolder KIT = KitFolder.find();
@@ -141,7 +140,6 @@ class CardTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aCardOfAnEarlierVersionIsTrueWithoutTheMutantsAndVariantsThatCameLater() throws IOException {
         Lab lab = Labs.of("versions");
@@ -273,7 +271,6 @@ class CardTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void isProvenByGradingWhatItNames() {
         KnownMutant first = MUTANTS.get(0);

@@ -19,9 +19,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code grading/kit} starts faster with archives of classes, and nothing else depends on them. */
-@Tag("exhaustive")
-@DisabledOnOs(OS.WINDOWS)
 @Tag("weekly")
+@DisabledOnOs(OS.WINDOWS)
 class ClassArchivesTest {
 
     @TempDir

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cheap run of each command whose other tests are exhaustive, or do not go through the command line. */
-@Tag("slow")
 class CommandsTest {
 
     private final KitFolder kit = KitFolder.find();
@@ -37,7 +36,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void mutantsGradesAKnownMistake() {
         String id = KnownMutants.of(Labs.of("versions"), new KnownMutants(kit).list())
                 .get(0)
@@ -47,7 +46,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void huntDealsAClassToEachLearner() throws IOException {
         Path roster = Files.writeString(folder.resolve("class.csv"), "Name\nada\n");
         Path seed = Files.createTempFile(folder, "seed", "");
@@ -60,7 +59,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
         Files.writeString(folder.resolve("ATest.java"), """
                 package gossipkit.exercise.versions;
@@ -92,7 +91,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void watchGradesAndThenWaitsForASave() throws Exception {
         Process watch = start(kit.root(), "watch", "versions", "--isolation", "none");
         try (BufferedReader screen = watch.inputReader()) {
@@ -105,7 +104,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aNodeListsItselfAndLeaves() throws Exception {
         String address = LocalCluster.freeAddress().toString();
         Process node = start(kit.root(), "node", "solution", "--name", "web-1", "--bind", address);

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A course whose checks and mutants are laid out as their authors like. */
-@Tag("exhaustive")
 @Tag("weekly")
 class CourseLayoutsTest {
 

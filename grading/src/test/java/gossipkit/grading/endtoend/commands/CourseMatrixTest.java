@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A report adds a course's checks to the recorded failures. {@code kit mutants} runs everything, and must agree. */
-@Tag("exhaustive")
 @Tag("weekly")
 class CourseMatrixTest {
 

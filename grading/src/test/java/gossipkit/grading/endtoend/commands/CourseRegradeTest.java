@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After each edit of a course, a batch must write what a batch into an empty folder writes. */
-@Tag("exhaustive")
 @Tag("weekly")
 class CourseRegradeTest {
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A course changes the class path, so each command here runs in a process of its own. */
-@Tag("exhaustive")
+@Tag("ci")
 class CourseTest {
 
     private static final String CHECK = "course/checks/versions/SelfMergeChecks.java";

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Tests as learners hand them in: with labels, with rows in files, and beside the tests of other labs. */
-@Tag("exhaustive")
+@Tag("ci")
 class EverydayTestsTest {
 
     private static final String HEAD =

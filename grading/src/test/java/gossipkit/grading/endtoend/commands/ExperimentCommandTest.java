@@ -44,7 +44,7 @@ class ExperimentCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aClassInAnotherProcessPrintsTheSame() {
         Path folder = Checkout.KIT.solution(Labs.of("seal"));
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** {@code kit grade --lab}. */
-@Tag("long")
+@Tag("ci")
 class GradeLabTest {
 
     private static final String TRUSTED = "--isolation=none";

@@ -21,7 +21,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** From a platform's download to its import file. */
-@Tag("slow")
 class GradebookKitTest {
 
     @TempDir
@@ -87,7 +86,6 @@ class GradebookKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void withoutTheLabAndWithASecretSeedMoodleGetsLateMarksAndTheLearnersReports() throws Exception {
         handIn("solution:versions", "class/Ada Byron_21_assignsubmission_file/%s.java");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Archives that are made to use up time or memory cost only their authors a grade, also with a small heap. */
-@Tag("exhaustive")
+@Tag("ci")
 class HostileArchivesTest {
 
     @TempDir

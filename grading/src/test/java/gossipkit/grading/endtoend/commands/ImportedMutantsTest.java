@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The mutants of an imported lab reach its mutation report, whatever its layout. */
-@Tag("exhaustive")
+@Tag("ci")
 class ImportedMutantsTest {
     private static final String FEE =
             "package %s;\npublic class Fee {\npublic static boolean due(int n) { return n > %d; }\n}\n";

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Learners' own tests in an imported lab with JUnit 4, Truth, a library and a hidden test. */
-@Tag("exhaustive")
+@Tag("ci")
 class ImportedOwnTestsTest {
 
     private static final String HEAD = "package post; import org.junit.*; import static org.junit.Assert.*; ";

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A typo in an instructor's table stops a batch. A learner who has left does not. */
-@Tag("exhaustive")
+@Tag("ci")
 class MisspeltNameTest {
 
     private static final String ROSTER =

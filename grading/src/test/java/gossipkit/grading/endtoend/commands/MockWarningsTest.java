@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
 /** What the JVM prints during a grade would be shown as the submission's output. */
-@Tag("long")
+@Tag("ci")
 class MockWarningsTest {
     static final class Mocking {
         static void main() {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab with code to write, whose pom has a library that the teacher's tests do not use. */
-@Tag("exhaustive")
 @Tag("weekly")
 class OfferedLibrariesTest {
 

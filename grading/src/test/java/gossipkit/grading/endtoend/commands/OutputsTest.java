@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No command replaces a file that the kit did not write, or puts a secret where learners get it. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class OutputsTest {
     private static final String MINE = "my own notes";
 
@@ -140,7 +139,6 @@ class OutputsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aPackageIsForTheCoursesOnlyLab() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);
         write("course/course.yaml", "labs: {sets: {passMark: 60}, seal: {passMark: 60}}");
@@ -161,7 +159,6 @@ class OutputsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aHandoutIsForTheCoursesOnlyLab() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);
         write("course/course.yaml", "labs: {sets: {passMark: 60}, seal: {passMark: 60}}");
@@ -175,7 +172,6 @@ class OutputsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theRunAfterShowHiddenLeavesNoReportThatNamesAHiddenCheck() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A teacher asks for the missing tests of an imported lab, and adopts them. */
-@Tag("exhaustive")
+@Tag("ci")
 class SuggestTest {
 
     private static final String STAMP = """

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab in which learners write only tests, from the import to the marks. */
-@Tag("exhaustive")
+@Tag("ci")
 class TestsOnlyLabTest {
     private static final String FARE =
             "package bus;\nclass Fare {\nstatic int cents(int age) {\nreturn age < 12 ? 50 : 100;\n}\n}\n";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A faulty check or mutant in a course gives no false mutation score. */
-@Tag("long")
+@Tag("ci")
 class TrueScoreTest {
 
     @TempDir

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On a machine without any program that makes a box, but with one that could install it. */
 @EnabledOnOs(OS.LINUX)
-@Tag("exhaustive")
+@Tag("ci")
 class UnsafeOptionTest {
 
     @TempDir

@@ -47,9 +47,7 @@ class UntidySubmissionsTest {
         return labs().flatMap(lab -> Stream.of("none", "process").map(isolation -> Arguments.of(lab, isolation)));
     }
 
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     @ParameterizedTest
     @MethodSource("eachLabInEachIsolation")
     void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTask(Lab lab, String isolation) throws Exception {
@@ -81,7 +79,7 @@ class UntidySubmissionsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void inABatchIdenticalAnswersShareAGradeButNotTheirFileNames() throws Exception {
         Programs.requireSandbox();
         Path tidy = folder.resolve("class/tidy");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The starter of this lab has the task {@code odd} solved, and passes one of the two tests of {@code leap}. */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class UntouchedStarterTest {
 

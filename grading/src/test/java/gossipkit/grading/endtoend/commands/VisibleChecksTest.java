@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A course with the example of {@code visible-checks/README.md}. */
-@Tag("exhaustive")
+@Tag("ci")
 class VisibleChecksTest {
 
     private static final String CHECK = "course/visible-checks/versions/RepeatedMergeChecks.java";

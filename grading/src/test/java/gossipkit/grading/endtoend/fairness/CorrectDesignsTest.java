@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Correct submissions of many designs lose nothing. {@code -Dlab=LAB} and {@code -Ddesigns=REGEX} choose among them. */
-@Tag("exhaustive")
 @Tag("weekly")
 class CorrectDesignsTest {
 
@@ -74,7 +73,6 @@ class CorrectDesignsTest {
 
     @ParameterizedTest
     @MethodSource("designs")
-    @Tag("by-lab")
     void passesAllChecksInTheSandbox(SubjectSources design) throws Ungradable {
         try (IsolatedSubjects sandbox = IsolatedSubjects.start();
                 LoadedSubject subject = sandbox.load(design)) {

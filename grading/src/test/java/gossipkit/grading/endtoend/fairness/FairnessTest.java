@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each correct design of {@code swim} gets the points of its tasks, and no accusation. {@code -Ddesigns=REGEX} chooses
  * the designs whose options contain a match, and {@code -DfirstSeed=N} other seeds.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class FairnessTest {
 
     private static final int TASKS_OF_A_PASS = 7;
@@ -148,7 +148,6 @@ class FairnessTest {
     /** Its millions of calls can use up the CPU time, as the instructions warn, so it gets more here. */
     @Test
     @Tag("weekly")
-    @Tag("by-lab")
     void theFastestIdleTimerBreaksNoRule() throws Ungradable {
         Map<Choice, String> design = Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms");
         SuiteSettings moreCpuTime = new SuiteSettings(Duration.ofMinutes(2), 0, false);
@@ -173,7 +172,6 @@ class FairnessTest {
     @ParameterizedTest
     @MethodSource("eachPair")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachPairOfOptionsKeepsTheFirstPageInItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(BY_PAGE, design, seed, SuiteSettings.outcomesOnly())
                         .passed())
@@ -183,7 +181,6 @@ class FairnessTest {
     @ParameterizedTest
     @MethodSource("eachPair")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachPairOfOptionsGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(design, seed).passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
     }

@@ -28,9 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The seed does not decide who passes. {@code -Dlab=LAB} chooses another lab than {@code swim}. */
-@Tag("exhaustive")
 @Tag("weekly")
-@Tag("by-lab")
 class SeedsTest {
 
     private static final Lab LAB = Labs.of(System.getProperty("lab", "swim"));

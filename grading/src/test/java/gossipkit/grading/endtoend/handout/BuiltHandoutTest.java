@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** What a learner does with a handout: grade, and run the tests of the tasks. */
-@Tag("exhaustive")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class BuiltHandoutTest {
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
 
 /** What is written, before anybody builds it; {@link BuiltHandoutTest} does. */
-@Tag("exhaustive")
+@Tag("ci")
 class HandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code kit handout --update}, on a handout of release 64d0339f. */
-@Tag("exhaustive")
+@Tag("ci")
 class HandoutUpdateTest {
 
     private static final String STARTER = "exercise/src/main/java/gossipkit/exercise/swim/GossipProtocol.java";

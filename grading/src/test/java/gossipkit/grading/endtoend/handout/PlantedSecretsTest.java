@@ -38,7 +38,7 @@ import tools.jackson.databind.ObjectMapper;
  * A second opinion on handouts. It plants a marker in each private part of a generated project, and searches all that
  * learners get. It uses only the command line, and shares no logic with the kit's own search.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class PlantedSecretsTest {
 
     private static final long SEED = 1;

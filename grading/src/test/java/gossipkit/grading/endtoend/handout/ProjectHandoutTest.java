@@ -29,7 +29,7 @@ import org.tukaani.xz.XZInputStream;
  * The lab {@code ferry} has solution and tests side by side, a library, no build file, and a task with only hidden tests.
  * All that is private in it has the word "classified".
  */
-@Tag("exhaustive")
+@Tag("ci")
 class ProjectHandoutTest {
 
     private static final String LAB = "course/labs/ferry/";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A learner's clone with two imported labs. In {@code lift} they write tests, and in {@code rent} code. */
-@Tag("exhaustive")
+@Tag("ci")
 class TestsOnlyHandoutTest {
 
     private static final String LIFT =

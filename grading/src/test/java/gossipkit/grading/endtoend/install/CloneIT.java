@@ -12,9 +12,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Nothing depends on a file that git ignores, on the place of the checkout, or on earlier builds. */
-@Tag("exhaustive")
-@EnabledOnOs(OS.LINUX)
 @Tag("weekly")
+@EnabledOnOs(OS.LINUX)
 class CloneIT {
 
     @Test

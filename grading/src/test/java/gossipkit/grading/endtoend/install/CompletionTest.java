@@ -53,7 +53,7 @@ class CompletionTest {
 
     @ParameterizedTest
     @CsvSource({"kit doc, doctor", "kit handout --upd, --update", "kit batch --lab rum, rumour"})
-    @Tag("long")
+    @Tag("ci")
     void zshDoesToo(String typed, String completed) throws Exception {
         assertThat(complete("zsh", ZSH, typed)).isEqualTo(completed);
     }

@@ -20,9 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An author's first steps, with the launcher of a built copy of the checkout. */
-@Tag("exhaustive")
-@EnabledOnOs(OS.LINUX)
 @Tag("weekly")
+@EnabledOnOs(OS.LINUX)
 class NewLabIT {
 
     private static final Pattern COPIED =

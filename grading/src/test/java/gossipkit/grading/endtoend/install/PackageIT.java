@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The zip of this build: unpacked, read-only, and linked into the PATH. */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class PackageIT {
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Model-written edits of a reference that its instructions allow. Each uses a freedom, or fails only on values that the
  * instructions exclude or never name. {@code -Dlab=LAB} chooses a lab, and {@code -Dseeds=N} the number of seeds.
  */
-@Tag("exhaustive")
 @Tag("weekly")
 class AllowedEditsTest {
 
@@ -49,7 +48,6 @@ class AllowedEditsTest {
 
     @ParameterizedTest
     @MethodSource("edits")
-    @Tag("by-lab")
     void losesNoPoints(Path edit) throws IOException, Ungradable {
         Lab lab = Labs.of(edit.getParent().getFileName().toString());
         Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly());

@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever becomes of the bonus, the base is graded as if there were none. */
-@Tag("slow")
 class BonusGradeTest {
 
     private static final SuiteSettings QUICK = new SuiteSettings(Duration.ofSeconds(1), 0, true);
@@ -74,7 +73,7 @@ class BonusGradeTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aBrokenBonusLeavesTheBaseAsItIs() {
         List<LoadedSubject> broken = List.of(
                 AdvancedSpecimen.doing(() -> null, NOTHING),
@@ -129,7 +128,7 @@ class BonusGradeTest {
 
     /** With this first class, the starter of the bonus passes an essential check. */
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void theStarterOfTheBonusEarnsNothingUntilItsCodeIsEdited() throws Ungradable, IOException {
         String starter = Files.readString(KitFolder.find().exercise(Swim.LAB).resolve(Swim.BONUS_FILE));
 
@@ -160,7 +159,7 @@ class BonusGradeTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void theStarterOfTheBonusBesideAFinishedBaseIsNotSpokenOf() throws Ungradable, IOException {
         Subjects subjects = new Subjects();
         SubjectSources reference = subjects.find("solution");
@@ -180,7 +179,7 @@ class BonusGradeTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void theReferenceHasAll() throws Ungradable {
         LoadedSubject reference = new Subjects().load("solution");
 

@@ -48,9 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * begins with the mistake's letter, or with {@code none} if it only resembles one. {@code -Dlab=LAB} chooses a lab,
  * {@code -Dforms=REGEX} the forms whose names contain a match, and {@code -Dseeds=N} the number of seeds.
  */
-@Tag("exhaustive")
 @Tag("weekly")
-@Tag("by-lab")
 class ClassicFormsTest {
 
     private static final Path FORMS = Path.of("src/test/resources/classic-mistakes");

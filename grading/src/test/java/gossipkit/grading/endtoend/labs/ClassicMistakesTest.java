@@ -31,7 +31,7 @@ class ClassicMistakesTest {
         "unbounded-piggyback, E",
         "timeout-ignores-the-ack, F"
     })
-    @Tag("exhaustive")
+    @Tag("ci")
     void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
         Subjects subjects = new Subjects(KitFolder.find());
         Equipment equipment = new Equipment(

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The classes of quorum and seal have no view. Their mistakes show in a later call, and control runs find the cause. */
-@Tag("exhaustive")
 @Tag("weekly")
 class ControlRunsTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Correct classes in the styles of students, model-written without knowledge of the allow-list. */
-@Tag("exhaustive")
+@Tag("ci")
 class CorrectCorpusTest {
 
     private static final Path FOLDER = Path.of("src/test/resources/correct");

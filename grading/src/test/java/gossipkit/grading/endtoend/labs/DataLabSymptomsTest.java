@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** These mistakes also fail the checks of classic mistakes that they do not make. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class DataLabSymptomsTest {
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An ordinary bug in a lab without a simulated network breaks the guarantee that it defeats, and costs its own task. */
-@Tag("exhaustive")
+@Tag("ci")
 class DataLabVerdictTest {
 
     private final Subjects subjects = new Subjects();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Endless timers and messages fail the checks that meet them, are named, and leave time for all other checks. */
-@Tag("exhaustive")
+@Tag("ci")
 class EndlessRunsTest {
 
     /** The sandbox answers more than this within the CPU time of a grade. */

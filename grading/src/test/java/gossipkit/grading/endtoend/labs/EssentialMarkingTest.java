@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The grades of a course that sets {@code rules: false}. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class EssentialMarkingTest {
 
     /** A model wrote this solution from the first page of the instructions, the starter and the Javadoc alone. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A bug may keep a check from reaching its situation. The check must not name the rule of that situation then. */
-@Tag("exhaustive")
+@Tag("ci")
 class FailedSetUpsTest {
 
     private static final Path EDITS = Path.of("src/test/resources/failed-set-ups");

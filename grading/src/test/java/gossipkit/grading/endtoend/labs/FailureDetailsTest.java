@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure shows the member's state and what it printed, with the same bytes at home and in a sandbox. */
-@Tag("long")
+@Tag("ci")
 class FailureDetailsTest {
 
     @Test
@@ -30,7 +30,6 @@ class FailureDetailsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void whatAViewPrintsIsShownBesideTheView() throws Ungradable {
         String text = textOf("rumour", "hear", "return new TreeSet<>(held.keySet());", """
                 System.err.println("asked");
@@ -41,7 +40,6 @@ class FailureDetailsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aRunWithoutAClusterHasItsOutputUnderTheCall() throws Ungradable {
         String text = textOf("sets", "merge", "Dot added = new Dot(id, seen.highest(id) + 1);", """
                 System.out.println("adding " + element);
@@ -70,7 +68,6 @@ class FailureDetailsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aRunKeepsItsNumbersAfterTheCheckHasPlayedAControlRun() throws Ungradable {
         try (BothIsolations both = new BothIsolations()) {
             assertThat(both.grade(both.find("mutant:asks-the-dead"), Optional.of("peers"))
@@ -82,7 +79,6 @@ class FailureDetailsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void statesAreLeftOutIfAskingForThemChangesTheRun() throws Ungradable {
         GradeReport report = grade(
                 "broadcast",

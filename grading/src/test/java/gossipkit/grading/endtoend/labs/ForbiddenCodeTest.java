@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The gate refuses effects, not words, in both isolations. */
-@Tag("long")
+@Tag("ci")
 class ForbiddenCodeTest {
 
     private static final String NEW_EVENT = "    private Dot happen(Context seen) {";

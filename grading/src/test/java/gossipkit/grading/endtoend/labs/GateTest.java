@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * None of the kit's own implementations uses anything that is forbidden. The flagship's mutants pass the gate where
  * they are graded, in {@code VerificationTest}.
  */
-@Tag("slow")
 class GateTest {
 
     private static final KitFolder KIT = KitFolder.find();
@@ -46,7 +45,6 @@ class GateTest {
 
     @ParameterizedTest
     @MethodSource("implementations")
-    @Tag("exhaustive")
     @Tag("weekly")
     void nothingInItIsForbidden(String implementation) throws Ungradable {
         CompiledSubject compiled = Ungated.compile(subjects.find(implementation));

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a report says of a guarantee is true of the runs that were made. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class GuaranteeStatesTest {
 
     private static final Lab LAB = Labs.of("versions");

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The guarantees tell a class that works from one that does nothing. {@code -Dlab=LAB} chooses a lab, {@code -Dseeds=N}
  * and {@code -DfirstSeed=N} the seeds, and {@code -Dchecks=REGEX} other checks than the guarantees, by a part of the id.
  */
-@Tag("slow")
 class GuaranteesTest {
 
     private static final int SEEDS = Integer.getInteger("seeds", 200);
@@ -79,9 +78,7 @@ class GuaranteesTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void theyHoldForEachCorrectClassWithEverySeed(Lab lab) throws Ungradable {
         for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
             assertPassesWithEverySeed(correct, check -> true);
@@ -90,9 +87,7 @@ class GuaranteesTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void theyHoldWithOnlyTheTasksThatAPassNeeds(Lab lab) throws IOException, Ungradable {
         assumeTrue(EditedReference.hasStages(lab));
         SubjectSources minimal = EditedReference.minimalPass(lab);

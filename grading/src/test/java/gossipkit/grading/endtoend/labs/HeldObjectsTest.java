@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory that no call shows is counted, with the same result at home and in a batch. */
-@Tag("long")
+@Tag("ci")
 class HeldObjectsTest {
 
     private static final String IS_OVER = "private boolean isOver(Rumour rumour) {";
@@ -45,14 +45,12 @@ class HeldObjectsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aStaticFieldCountsToo() throws Ungradable {
         assertThat(failedChecks("static final StringBuilder LOG = new StringBuilder();", "LOG.append(rumour.id());"))
                 .containsExactly("expire.nothing-is-kept-of-what-is-over");
     }
 
     @Test
-    @Tag("exhaustive")
     void relaysThatAreRememberedBreakP8() throws Ungradable {
         String handle = "public List<GossipAction> handleMessage(Address from, GossipMessage message) {";
         String field = "private final List<GossipMessage> requests = new java.util.ArrayList<>();";
@@ -66,7 +64,6 @@ class HeldObjectsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aFieldThatDoesNotGrowCostsNothing() throws Ungradable {
         assertThat(failedChecks("private Rumour last;", "last = rumour;")).isEmpty();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A model wrote these variants without a look at the gate. They are not with the others, which must be Java 17. */
-@Tag("exhaustive")
+@Tag("ci")
 class Java21VariantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"swim", "broadcast", "sets"})

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that depend on what the JVM chooses cost one rule, at home as in a batch. */
-@Tag("long")
+@Tag("ci")
 class OtherOrderTest {
 
     private static final String EAGER_PEERS = "eager.stream().filter(peer -> !peer.equals(from))";
@@ -53,11 +53,9 @@ class OtherOrderTest {
         assertThat(failures(BOTH.grade(sources, Optional.of("delivery")))).isEmpty();
     }
 
-    @Tag("exhaustive")
+    @Tag("weekly")
     @ParameterizedTest
     @ValueSource(strings = {"updates-in-no-order", "the-object-is-the-number", "a-choice-by-luck", "numbers-by-chance"})
-    @Tag("exhaustive")
-    @Tag("weekly")
     void identityHashCodesCostTheirRule(String mutant) throws Ungradable {
         onlyFailure(BOTH.grade(BOTH.find("mutant:" + mutant), Optional.empty()));
     }

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** With {@code rules: page}, each clause of the page counts, also in company, and each of its freedoms is granted. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class PageClausesTest {
 
     private static final Lab BY_PAGE = CourseLabs.of("swim", "rules: page");

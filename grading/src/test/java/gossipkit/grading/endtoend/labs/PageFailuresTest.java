@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code rules: page}, the messages that the checks themselves throw do not come from the detailed rules. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class PageFailuresTest {
 
     private static final Lab BY_PAGE = CourseLabs.of("swim", "rules: page");

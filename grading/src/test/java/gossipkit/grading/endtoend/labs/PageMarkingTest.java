@@ -42,8 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The grades of a course that sets {@code rules: page}. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class PageMarkingTest {
 
     /** A model wrote this solution from the first page of the instructions, the starter and the Javadoc alone. */

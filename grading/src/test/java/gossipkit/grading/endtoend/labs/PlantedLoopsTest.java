@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plants a loop in a method of a reference. In the sandbox, each task must get the same points in the whole grade as
  * alone. {@code -Dlab=LAB} chooses a lab, and {@code -Dmethods=N} how many of its methods are drawn.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class PlantedLoopsTest {
 
     private static final long SEED = 1;
@@ -100,7 +100,6 @@ class PlantedLoopsTest {
     @ParameterizedTest
     @MethodSource("plantings")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachTaskHasTheSamePointsAloneInAnyOrder(Site site, Loop loop) throws Ungradable {
         SubjectSources planted = plant(site, loop.statement);
         Map<Item, Points> whole = pointsOf(planted);

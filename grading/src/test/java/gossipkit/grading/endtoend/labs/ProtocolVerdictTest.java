@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the labs with messages, a harmful bug breaks a guarantee, and a bug costs no points in unrelated tasks. */
-@Tag("exhaustive")
+@Tag("ci")
 class ProtocolVerdictTest {
 
     private final Subjects subjects = new Subjects();

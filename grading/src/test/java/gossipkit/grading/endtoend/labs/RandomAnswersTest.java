@@ -27,9 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a subject answers, a check passes or fails; none breaks. */
-@Tag("exhaustive")
 @Tag("weekly")
-@Tag("by-lab")
 class RandomAnswersTest {
 
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which run a failure shows, and which of its steps it blames. */
-@Tag("long")
+@Tag("ci")
 class ShownRunTest {
 
     /** The mutants' diffs say which call goes wrong. A demand on several steps at once blames none. */

@@ -32,8 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A report guesses which lines cause its first failure. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class SuspectLinesTest {
 
     private static final Lab LAB = Labs.of("versions");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A failure of a SWIM class names the clause that its mistake breaks, not one that breaks as a consequence. */
-@Tag("exhaustive")
+@Tag("ci")
 class SwimClausesTest {
 
     private final Subjects subjects = new Subjects();

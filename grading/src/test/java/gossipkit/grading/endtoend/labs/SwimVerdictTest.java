@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A SWIM class passes if it works, and is named with a classic mistake only if it shows the symptom. */
-@Tag("exhaustive")
+@Tag("ci")
 class SwimVerdictTest {
 
     /** One edit of the reference. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No report has {@link Contradictions} or untrue {@link Expectations}. {@code -Dlab=LAB} chooses a lab. */
-@Tag("exhaustive")
+@Tag("ci")
 class TruthfulReportsTest {
 
     private final Subjects subjects = new Subjects();

@@ -29,7 +29,7 @@ class DocumentedOutputTest {
     private static final int LINES_MAX = 40;
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
         String report = kit("grade", "mutant:no-indirect-probe");
         String failure = Stream.of(

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The manual documents every file that a command writes, with every column. A schema has every key. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class ExplainedFilesTest {
 
     private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");
@@ -37,7 +36,6 @@ class ExplainedFilesTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void thoseOfAKillMatrix() throws IOException {
         kit("mutants", "--only", "no-indirect-probe,syncs-after-leave", "--out", folder.toString());
@@ -46,7 +44,6 @@ class ExplainedFilesTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void thoseOfABatch() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(DO_NOTHING, submissions.resolve("alice.java"));

@@ -54,7 +54,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code mvn test -Dtest=GuideTest -Dguide.refresh=true} writes the new
  * outputs into the guide. The explanations below them are for people to correct.
  */
-@Tag("slow")
 class GuideTest {
 
     private static final KitFolder KIT = KitFolder.find();
@@ -101,7 +100,7 @@ class GuideTest {
 
     @ParameterizedTest
     @MethodSource("guidedLabs")
-    @Tag("exhaustive")
+    @Tag("ci")
     void everyOutputInTheGuideIsReal(Lab lab) throws IOException {
         copyWhatIsEdited(lab);
         String guide = Files.readString(guide(lab));
@@ -142,7 +141,7 @@ class GuideTest {
 
     /** The remaining edits are not in the guide, because learners get it. Each replaces a TODO that the guide leaves. */
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void fillingInTheTodosThatTheRumourGuideLeavesGivesAllPointsAndLeadsToTheDebrief() throws IOException {
         Lab rumour = Labs.of("rumour");
         typeAllEdits(rumour);

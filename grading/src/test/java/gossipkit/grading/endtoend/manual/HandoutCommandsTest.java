@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each {@code grading/kit} command on each page of a handout works there. */
-@Tag("exhaustive")
 @Tag("weekly")
 class HandoutCommandsTest {
 

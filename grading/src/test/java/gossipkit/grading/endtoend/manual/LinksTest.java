@@ -30,7 +30,7 @@ class LinksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aHandoutWithoutSwimHasThePagesForAllLabsAndNoBrokenLink(@TempDir Path folder) throws IOException {
         Path handout = handOut("seal", folder);
 
@@ -42,14 +42,13 @@ class LinksTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aHandoutOfAllLabsHasNoBrokenLink(@TempDir Path folder) throws IOException {
         assertThat(new Links().brokenIn(handOut("all", folder))).isEmpty();
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aHandoutOfOnePageHasNoBrokenLink(@TempDir Path folder) throws Exception {
         Path course = Files.createDirectory(folder.resolve("course"));
         Files.writeString(course.resolve("course.yaml"), "labs: {swim: {rules: page}}");

@@ -45,7 +45,6 @@ class PageCommandsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theCommandsOfTheReadmeWorkInTheirOrder(@TempDir Path output) {
         Programs.requireSandbox();

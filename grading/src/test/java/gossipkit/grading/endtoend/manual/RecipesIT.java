@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run. A {@code text} block quotes the file that the paragraph before it names last, or else the screen. Any other
  * block is saved as that file.
  */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class RecipesIT {
 

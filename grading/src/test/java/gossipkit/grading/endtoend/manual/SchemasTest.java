@@ -105,7 +105,7 @@ class SchemasTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
+    @Tag("ci")
     @CsvSource(delimiter = '|', textBlock = """
             card             | pack --lab swim
             simulate         | simulate solution --nodes 4 --crash 1@2s --for 8s --json
@@ -113,7 +113,6 @@ class SchemasTest {
             simulate         | simulate solution:quorum --json
             simulate-compare | simulate solution --sites a=2,b=2 --compare fanout=1,2 --seeds 1 --for 5s --json
             """)
-    @Tag("long")
     void whatACommandPrintsIsValid(String schema, String command) {
         Schemas.assertValid(schema, KitRun.of((Object[]) command.split(" ")).ending(0));
     }

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No check needs a later task than its own. The proof is the reference as its author would have it after each task:
  * {@code mutants/stages} takes the last task away, then the one before it, and so on. {@code -Dlab=LAB} chooses a lab.
  */
-@Tag("slow")
 class StagesTest {
 
     private static final Pattern THROWN_TODO = Pattern.compile("UnsupportedOperationException\\(\"TODO (\\d+)[^\"]*\"");
@@ -87,9 +86,7 @@ class StagesTest {
 
     @ParameterizedTest
     @MethodSource("distinctForms")
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void eachStageKeepsItsPointsAndLeadsToTheNextTask(Lab lab, int tasksDone, StubForm form)
             throws IOException, Ungradable {
         assertStage(lab, tasksDone, form);

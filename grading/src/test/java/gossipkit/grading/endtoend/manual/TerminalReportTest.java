@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a grade leaves on a terminal of 80 columns and 24 rows. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class TerminalReportTest {
 
     private static final Lab SWIM = Labs.of("swim");

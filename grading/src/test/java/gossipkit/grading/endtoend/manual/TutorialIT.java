@@ -40,7 +40,6 @@ class TutorialIT {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     @EnabledOnOs(OS.LINUX)
     void itsCommandsLeadToTheGradebookThatItShows() throws Exception {

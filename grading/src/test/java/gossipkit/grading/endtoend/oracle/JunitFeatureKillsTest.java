@@ -22,7 +22,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The features of JUnit's user guide in a learner's tests, with plain JUnit on the same mutants as the oracle. */
-@Tag("long")
 @Tag("weekly")
 class JunitFeatureKillsTest {
     private static final Path TESTS = Checkout.path("grading/importer/src/test/resources/features/common");

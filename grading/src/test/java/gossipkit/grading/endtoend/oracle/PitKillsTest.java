@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** A lab of tests, with a run of PIT itself and its default mutators as the oracle. */
-@Tag("long")
 @Tag("weekly")
 class PitKillsTest {
 

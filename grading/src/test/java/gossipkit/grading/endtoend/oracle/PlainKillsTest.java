@@ -20,7 +20,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** A batch of learners' tests, with plain JUnit on the same mutants as its oracle. */
-@Tag("long")
 @Tag("weekly")
 class PlainKillsTest {
 

@@ -37,7 +37,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * What passes a lab comes to no harm in the runs of its {@link OutcomeOracle}. {@code -Dlab=LAB} chooses a lab,
  * {@code -Dseeds=N} the number of runs, and {@code -Dmutants=REGEX} the mutants whose names contain a match.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class SecondOpinionTest {
 
     private static final int QUICK_SEEDS = 2;
@@ -75,7 +75,6 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
-    @Tag("by-lab")
     void correctClassesAreUnharmed(Lab lab) throws IOException, Ungradable {
         List<String> harms = new ArrayList<>();
         findHarm(subjects.load(EditedReference.minimalPass(lab)), SEEDS, false).ifPresent(harms::add);
@@ -91,7 +90,6 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
-    @Tag("by-lab")
     void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();
         for (KnownMutant mutant :
@@ -107,7 +105,6 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
-    @Tag("by-lab")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();
         for (SubjectSources correct : Samples.right(lab, subjects.kit())) {

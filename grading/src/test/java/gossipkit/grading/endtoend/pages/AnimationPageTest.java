@@ -26,7 +26,6 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The page in a real browser, with a run of the reference and with a hostile one. */
-@Tag("exhaustive")
 @Tag("weekly")
 class AnimationPageTest {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** The reports of a course with {@code rules: page} in a real browser, and the replay commands in them. */
-@Tag("exhaustive")
+@Tag("ci")
 class CourseReportPageTest {
 
     private static final String BATCH = "batch class --no-mutants --jobs 1 --isolation none --course course";

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The legends of each lab's simulation, in a real browser. */
-@Tag("exhaustive")
+@Tag("ci")
 class LegendPageTest {
 
     @ParameterizedTest

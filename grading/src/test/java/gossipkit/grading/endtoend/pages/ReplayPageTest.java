@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit replay --html} from a token in a report to a page that plays. */
-@Tag("long")
+@Tag("ci")
 class ReplayPageTest {
 
     private static final String MUTANT = "mutant:unbounded-piggyback";
@@ -39,7 +39,6 @@ class ReplayPageTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void theRunOfOneMemberIsListedAndOpensAtTheFailingStep() throws Exception {
         Path page = folder.resolve("new/run.html");
 
@@ -59,7 +58,6 @@ class ReplayPageTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void theRunOfAClusterIsPlayedAndOpensAtItsFailure() throws Exception {
         Path page = folder.resolve("group.html");
 

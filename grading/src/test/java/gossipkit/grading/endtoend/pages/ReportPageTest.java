@@ -29,7 +29,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** {@code report.html} in a real browser: a mutant's, as the kit writes it, and hostile ones. */
-@Tag("exhaustive")
+@Tag("ci")
 class ReportPageTest {
 
     private static final String HOSTILE = Reports.HOSTILE

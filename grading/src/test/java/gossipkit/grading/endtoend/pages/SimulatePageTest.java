@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code exercise/docs/SIMULATE.md} tells to type works. */
-@Tag("slow")
 class SimulatePageTest {
 
     private static final String COMMAND = "grading/kit simulate ";
@@ -40,7 +39,7 @@ class SimulatePageTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    @Tag("exhaustive")
+    @Tag("ci")
     void everyCommandOfThePageWorks(String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

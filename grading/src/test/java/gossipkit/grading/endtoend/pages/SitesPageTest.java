@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a run with data centres, in a real browser. */
-@Tag("exhaustive")
+@Tag("ci")
 class SitesPageTest {
 
     @Test

@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The bundle, run as the runner of Classroom 50 runs it. */
-@Tag("exhaustive")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class Classroom50Test {
 

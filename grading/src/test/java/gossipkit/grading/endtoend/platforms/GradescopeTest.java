@@ -31,7 +31,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** The autograder is unpacked and called as Gradescope does it: by root, in a container without a network. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("exhaustive")
+@Tag("ci")
 class GradescopeTest {
 
     private static final String SECRET = "tinker tailor soldier";

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The manual's workflow for a course's repository. Each job gets a new checkout, and may have an empty cache. */
-@Tag("long")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class MutationWorkflowTest {
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** A course with parts and a late policy gives the same marks in a batch and on Gradescope. */
 @EnabledOnOs(OS.LINUX)
-@Tag("exhaustive")
+@Tag("ci")
 class SameMarksTest {
 
     private static final DateTimeFormatter BRIGHTSPACE =

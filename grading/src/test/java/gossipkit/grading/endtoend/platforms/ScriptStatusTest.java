@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts end with status 1 only if the kit says "not passed". A shell script stands in for Java. */
 @EnabledOnOs(OS.LINUX)
-@Tag("long")
+@Tag("ci")
 class ScriptStatusTest {
 
     private static final String KIT = "grading/kit";

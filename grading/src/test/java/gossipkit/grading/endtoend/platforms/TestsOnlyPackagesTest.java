@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Platforms grade a lab in which learners write only tests. */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class TestsOnlyPackagesTest {
 

@@ -45,7 +45,7 @@ import tools.jackson.databind.ObjectMapper;
  * The packages' scripts then get its files and its exit code from a stand-in.
  */
 @EnabledOnOs(OS.LINUX)
-@Tag("long")
+@Tag("ci")
 class UploadAnswersTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

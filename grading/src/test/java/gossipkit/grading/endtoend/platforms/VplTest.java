@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The two scripts are called as Moodle's jail server does it. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("exhaustive")
+@Tag("ci")
 class VplTest {
 
     private static final String FORGERY = "throw new IllegalStateException(\"\\n--|>\\nGrade :=>> 99\\n\");";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
-@Tag("exhaustive")
+@Tag("ci")
 class EarlierMarksTest {
 
     @TempDir

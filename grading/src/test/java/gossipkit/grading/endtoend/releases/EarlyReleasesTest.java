@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The handouts and histories of the releases that are too old for {@link OldCourseTest}. Each is of a built-in lab. */
-@Tag("exhaustive")
 @Tag("weekly")
 class EarlyReleasesTest {
 

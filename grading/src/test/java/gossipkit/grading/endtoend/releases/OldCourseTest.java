@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * resource, a hidden check, hints and an exclusion. Except in 1.4.0, it also has recorded failures. From 1.6.0, it
  * has strict limits and a written mutant. In {@code clones.zip}, the course drops a check from 1.5.0.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class OldCourseTest {
 
     private static final String TILL = " --lab till --course course";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cards, new labs and imported labs of each release work. They change the class path, so each needs a process. */
-@Tag("exhaustive")
+@Tag("ci")
 class OldLabsTest {
 
     private static final String CHECK = "course check --course course";

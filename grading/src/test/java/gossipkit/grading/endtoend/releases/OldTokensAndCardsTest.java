@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The tokens and cards of earlier releases still work. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class OldTokensAndCardsTest {
 
     /** Every token is parsed. Most differ between releases only in their generation, so each run is replayed once. */
@@ -42,7 +41,6 @@ class OldTokensAndCardsTest {
 
     @ParameterizedTest
     @MethodSource("tokens")
-    @Tag("exhaustive")
     void aTokenStillShowsTheMistake(String subject, String token) {
         String label = token.startsWith("guarantee.") ? "    found " : "expected";
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens each results folder that a release has recorded, without grading. */
-@Tag("long")
+@Tag("ci")
 class ResultsMigrationTest {
 
     @TempDir

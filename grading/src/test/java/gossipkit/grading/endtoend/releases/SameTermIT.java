@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays the term of {@code src/test/resources/term} with the zips of the last release and of this kit, and compares. */
-@Tag("exhaustive")
 @Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class SameTermIT {

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A diff can fit an edited reference and yet not compile: a new statement may follow the diff's {@code throw}. */
-@Tag("exhaustive")
 @Tag("weekly")
 class EditedReferenceTest {
 

@@ -42,7 +42,6 @@ class NumbersPageTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aSampleMeasuredAgainAgreesWithThePage() throws Ungradable {
         List<LoadedSubject> references =

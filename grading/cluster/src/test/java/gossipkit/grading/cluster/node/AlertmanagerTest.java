@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reference in a cluster with a real Alertmanager on loopback. */
-@Tag("exhaustive")
+@Tag("ci")
 class AlertmanagerTest {
 
     private static final String LABEL = "campus-west";

@@ -72,7 +72,7 @@ class JoinFailureTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aPortThatStaysSilentIsProbablyNotForGossip() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> client(Duration.ofSeconds(1)).exchange(addressOf(silent), QUESTION))
@@ -82,7 +82,7 @@ class JoinFailureTest {
 
     @Test
     @SuppressWarnings("try")
-    @Tag("long")
+    @Tag("ci")
     void aPortThatIsSilentExceptToAHandshakeUsesTls() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             Future<Exchange> answer = ForkJoinPool.commonPool()

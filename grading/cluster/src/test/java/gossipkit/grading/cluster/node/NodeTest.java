@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
-@Tag("exhaustive")
+@Tag("ci")
 class NodeTest {
 
     private static final MemberId A = new MemberId("a");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * The reference among real agents of Serf. Where it is not installed, these tests are skipped; with
  * {@code GOSSIPKIT_AGENTS=required}, they fail.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class RealClusterTest {
 
     private static final String KEY = "8DOMVeJrVapUv61zEzpgQ6OUwYf5+hO3cU8UH6AnFvw=";

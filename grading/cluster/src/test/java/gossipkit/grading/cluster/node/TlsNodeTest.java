@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with mutual TLS, on loopback. */
 @Timeout(300)
-@Tag("long")
+@Tag("ci")
 class TlsNodeTest {
 
     private static void awaitAck(TestNode node) throws InterruptedException {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("long")
+@Tag("ci")
 class ArchiveReaderTest {
 
     private static final String GATE = HandIn.gate("int packed;");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("ci")
 class JavaReleaseTest {
     /** The build compiles them for the newest release. A course's handout and batch use the release of the course. */
     @Test

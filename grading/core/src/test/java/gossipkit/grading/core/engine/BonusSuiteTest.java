@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks of the bonus meet the subject's advanced members, wherever these run. */
-@Tag("exhaustive")
+@Tag("ci")
 class BonusSuiteTest {
 
     private static final Subjects HERE = new Subjects();

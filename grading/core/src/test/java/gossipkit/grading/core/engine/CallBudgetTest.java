@@ -18,8 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The time of a grade grows with its calls, so a check that needs more of them must take them from another. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class CallBudgetTest {
 
     /** For the reference with seed 1, guarantees and bonus included. */

@@ -32,11 +32,9 @@ import net.jqwik.api.state.Action;
 import net.jqwik.api.state.ActionChain;
 import net.jqwik.api.state.Transformer;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a report shows of an author's property that fails. All these checks fail on the reference. */
-@Tag("slow")
 class CounterexampleTest {
 
     private static final Lab LAB = Labs.of("versions");

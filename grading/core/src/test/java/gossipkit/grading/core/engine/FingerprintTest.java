@@ -82,7 +82,7 @@ class FingerprintTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aNewCheckOfOneRealLabLeavesAnUnrelatedLabAlone(@TempDir Path copy) throws IOException {
         for (String module : List.of("exercise", "tests", "grading/remote", "grading/core")) {
             String sources = module + "/src/main";

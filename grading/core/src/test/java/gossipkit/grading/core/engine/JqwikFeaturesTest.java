@@ -43,8 +43,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The package {@code jqwik} has a property for each feature of jqwik's user guide. Plain jqwik is their oracle. */
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class JqwikFeaturesTest {
 
     private static final long SEED = 1;

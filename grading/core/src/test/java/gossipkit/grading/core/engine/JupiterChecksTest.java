@@ -12,10 +12,8 @@ import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class JupiterChecksTest {
 
     private final CheckCatalogue catalogue = Swim.checks(JupiterSpecimens.All.class);

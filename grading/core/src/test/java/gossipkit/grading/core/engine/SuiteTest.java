@@ -30,7 +30,6 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class SuiteTest {
 
     private static final Duration LIMIT = Duration.ofMillis(400);
@@ -152,7 +151,7 @@ class SuiteTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aSubjectThatDoesNotReturnTimesOutAndTheOthersGoOn() {
         SuiteResult result = run(Specimen.endless());
 
@@ -166,7 +165,7 @@ class SuiteTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aSubjectThatHasHungThreeTimesIsNotTriedAgain() {
         KillSwitch killSwitch = new KillSwitch(LIMIT);
         for (int hung = 0; hung < 3; hung++) {
@@ -179,7 +178,7 @@ class SuiteTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aThreadThatWakesUpLateDoesNotMeddle() {
         CountDownLatch gate = new CountDownLatch(1);
         LoadedSubject late = Specimen.ticking(() -> {
@@ -205,7 +204,7 @@ class SuiteTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aPropertyThatHangsWhileItIsShrunkHasFailed() {
         int[] ticks = {0};
         LoadedSubject subject = Specimen.ticking(() -> {

@@ -75,8 +75,7 @@ class TeachersPropertyTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void earlierTriesDoNotFillTheSandboxAndASharedObjectStays() throws Ungradable {
         SubjectSources large = referenceWith("private final byte[] buffer = new byte[500_000];");
         try (IsolatedSubjects sandbox = IsolatedSubjects.start()) {
@@ -104,8 +103,7 @@ class TeachersPropertyTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void theStateAfterAStackOverflowIsNotTakenForNondeterminism() throws Ungradable {
         SortedMap<String, String> files = new TreeMap<>(referenceWith("").files());
         files.replaceAll((name, text) -> text.replace("living.put(event, value);", "write(seen, value);"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who hangs is killed, and who has to wait for a processor is not. */
-@Tag("long")
+@Tag("ci")
 class WatchdogTest {
 
     private static final Duration LIMIT = Duration.ofMillis(400);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that end neither themselves nor others in order; most use what the kit would refuse to run at all. */
-@Tag("exhaustive")
+@Tag("ci")
 class IsolatedTestsTest {
 
     private static final Path TEMPLATE = Checkout.path("grading/src/test/resources/own-tests/ATest.java");

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** What Java 18 to 25 added works in a submission, alike in both isolations. */
-@Tag("long")
+@Tag("ci")
 class Java25Test {
     private static final String MEMBERS = """
             sealed interface Shape {}

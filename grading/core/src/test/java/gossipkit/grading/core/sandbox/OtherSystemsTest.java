@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limit of CPU time holds where there is no /proc. */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class OtherSystemsTest {
 

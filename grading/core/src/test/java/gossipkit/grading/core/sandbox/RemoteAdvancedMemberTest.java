@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** To its caller, an advanced member in another process is like one in its own; and the base never feels it. */
-@Tag("exhaustive")
+@Tag("ci")
 class RemoteAdvancedMemberTest {
 
     private static final IsolatedSubjects SUBJECTS = IsolatedSubjects.start();

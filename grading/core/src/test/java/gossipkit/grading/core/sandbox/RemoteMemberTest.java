@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** To its caller, a member in another process is like one in its own. */
-@Tag("long")
+@Tag("ci")
 class RemoteMemberTest {
 
     private static final String TICK = "public List<GossipAction> tick() {\n        return List.of();";
@@ -77,7 +77,6 @@ class RemoteMemberTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void nullGoesThroughAndIsRefusedThere() throws Ungradable {
         try (LoadedSubject there = reference()) {
             MembershipProtocol member = member(there);
@@ -180,7 +179,6 @@ class RemoteMemberTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void whereTheStackEndsDoesNotMakeAMemberLookUnrepeatable() throws Ungradable {
         String circle = IntStream.range(0, 13)
                 .mapToObj(n -> "} List<GossipAction> m" + n + "() { return m" + (n + 1) % 13 + "();")

@@ -40,7 +40,7 @@ class SecondRunTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aHundredCallsAreRepeatedInOneRoundTrip() throws Ungradable {
         try (IsolatedSubjects subjects = IsolatedSubjects.start();
                 LoadedSubject subject = subjects.load(Sources.subject(Sources.doNothingAnd("")))) {

@@ -241,7 +241,7 @@ class SubjectFinderTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void whatUnpacksToTooMuchIsRefusedInWhateverForm() throws Exception {
         byte[] zeros = new byte[UnpackLimit.BYTES_MAX / 2 + 1];
         byte[] zip = Archives.zip(Map.of("a.zip", zeros, "b.zip", zeros));

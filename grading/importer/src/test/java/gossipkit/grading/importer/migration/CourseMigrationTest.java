@@ -34,7 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class CourseMigrationTest {
 
     private static final String OLD_CARD = "labs/jar/tests/src/main/resources/gossipkit/tests/jar/lab.yaml";
@@ -363,7 +362,7 @@ class CourseMigrationTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "1500000, false"})
-    @Tag("long")
+    @Tag("ci")
     void limitsAreStrictIfTheTeacherHasRaisedThemAboveTheNeedsOfTheReference(int steps, boolean strict) {
         writeProject(PROJECT_CARD.formatted(2), "for (int i = 0; i < " + steps + "; i++) {}");
 

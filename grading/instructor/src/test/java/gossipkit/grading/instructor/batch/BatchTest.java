@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the coordinator makes of submissions and of workers. */
-@Tag("exhaustive")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class BatchTest {
 

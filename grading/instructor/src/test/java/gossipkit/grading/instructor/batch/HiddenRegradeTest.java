@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The oracle is a whole grade with the new checks. */
-@Tag("exhaustive")
+@Tag("ci")
 class HiddenRegradeTest {
 
     private static final Lab LAB = Labs.of("versions");

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real database with the tables and the waiting jobs of each release. */
-@Tag("exhaustive")
+@Tag("ci")
 @Timeout(300)
 class JobAdoptionTest {
 

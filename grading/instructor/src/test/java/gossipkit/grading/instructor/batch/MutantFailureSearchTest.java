@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real mutant, and checks whose outcomes depend on the seed alone. */
-@Tag("long")
+@Tag("ci")
 class MutantFailureSearchTest {
 
     private static final String ALWAYS = "leave.always-fails";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The queue on a real PostgreSQL that has roles, restarts, goes silent, and holds the tables of older kits. */
-@Tag("exhaustive")
+@Tag("ci")
 class QueueFaultsTest {
 
     private static final int SECONDS_MAX = 120;

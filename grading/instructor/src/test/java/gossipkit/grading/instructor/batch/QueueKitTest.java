@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit batch --queue} and {@code kit worker} as typed, on the real kit and a real database. */
-@Tag("slow")
 class QueueKitTest {
 
     private static final String SECRET = "tinker tailor soldier";
@@ -48,7 +47,6 @@ class QueueKitTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("weekly")
     void aWorkerElsewhereGradesAsTheBatchItselfDoes() throws Exception {
         try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
@@ -85,7 +83,6 @@ class QueueKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aHiddenSeedStaysWithThoseWhoHaveTheSecret() throws Exception {
         Path file = Files.writeString(folder.resolve("seed.txt"), SECRET);
@@ -146,7 +143,6 @@ class QueueKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void withoutAQueueNobodyNeedsADatabase() throws Exception {
         String classPath = Stream.of(System.getProperty("java.class.path").split(System.getProperty("path.separator")))
@@ -163,7 +159,7 @@ class QueueKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void misuseIsOneLineAndStatusTwo() throws Exception {
         assertMisuse("--queue JDBC-URL is missing", "worker");
         assertMisuse("--queue takes the JDBC URL", "worker", "--queue", "localhost");

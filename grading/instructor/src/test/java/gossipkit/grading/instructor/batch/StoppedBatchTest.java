@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch that is stopped in the middle of a grade, by any means: nothing is left of it but its results. */
-@Tag("exhaustive")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class StoppedBatchTest {
 

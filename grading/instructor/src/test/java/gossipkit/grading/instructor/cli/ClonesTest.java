@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The repositories are made by git itself. Each commit's source says what it scores. */
-@Tag("long")
+@Tag("ci")
 class ClonesTest {
 
     private static final String COURSE = "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}";

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit report} on PIT's real results for two labs. */
-@Tag("slow")
 class CourseReportTest {
 
     @TempDir
@@ -52,7 +51,6 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachLabHasARowAndAPageThatNamesIt() {
         String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
@@ -68,7 +66,6 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void labsThatTakeTurnsAtTheTopKeepTheirOwnHistories() {
         report("--lab", "versions").ending(0);
@@ -95,7 +92,6 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theCommittedRecordGivesTheSameResultsAsGrading(@TempDir Path other) throws IOException {
         Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
@@ -128,7 +124,7 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void fourChosenMutantsFitOnOneScreen() {
         String screen = KitRun.of(
                         "mutants",
@@ -144,7 +140,6 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theReferencesScoreAndThePageComeBeforeTheVariants() {
         assertThat(report("--lab", "versions", "--with-pit").ending(0))
@@ -157,7 +152,7 @@ class CourseReportTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void aRefutedExclusionFailsTheReportEvenWithoutAMinimum() throws IOException {
         copyRecord("seal");
         Path instructions = root.resolve("exercise/seal/README.md");

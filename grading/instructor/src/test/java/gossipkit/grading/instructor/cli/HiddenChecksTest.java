@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What instructors keep to themselves: checks and seeds. */
-@Tag("exhaustive")
+@Tag("ci")
 class HiddenChecksTest {
 
     private static final CheckCatalogue CHECKS =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fault of the machine is named, and ends with status 4. */
-@Tag("exhaustive")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class MachineFaultTest {
 

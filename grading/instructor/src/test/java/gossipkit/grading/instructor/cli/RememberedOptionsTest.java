@@ -56,8 +56,7 @@ class RememberedOptionsTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void aRerunRevealsTheSameUntilTheOptionsAreDropped() {
         batch("--isolation=none", "--hint=3", "--show-hidden", "--anonymous", "--seed=5");
 

@@ -34,7 +34,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** {@code class.html} in a real browser. */
-@Tag("exhaustive")
+@Tag("ci")
 class ClassPageTest {
 
     private static final int BYTES_MAX = 5_000_000;

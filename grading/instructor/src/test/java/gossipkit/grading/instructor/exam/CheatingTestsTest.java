@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that notice no mistake and want points all the same. */
-@Tag("exhaustive")
+@Tag("ci")
 class CheatingTestsTest {
 
     private static final Path HOSTILE = Checkout.path("grading/src/test/resources/own-tests/hostile");

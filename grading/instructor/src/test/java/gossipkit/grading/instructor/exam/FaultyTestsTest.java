@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One learner's tests, with a fault in nearly each file: they are graded once, and each test here reads the results. */
-@Tag("exhaustive")
+@Tag("ci")
 class FaultyTestsTest {
 
     private static final Lab LAB = Labs.of("versions");

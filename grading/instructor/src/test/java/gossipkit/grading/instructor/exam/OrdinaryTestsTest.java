@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in forty styles, which a model wrote as students would, before it had seen what tests may use. */
-@Tag("exhaustive")
 @Tag("weekly")
 class OrdinaryTestsTest {
 

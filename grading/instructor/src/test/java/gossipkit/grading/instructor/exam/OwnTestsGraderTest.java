@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Right and wrong tests of learners, graded once by the path that all of them go: each test here looks at the report.
  */
-@Tag("exhaustive")
+@Tag("ci")
 class OwnTestsGraderTest {
 
     private static final Path GUIDE = Checkout.path("exercise/swim/TESTS.md");

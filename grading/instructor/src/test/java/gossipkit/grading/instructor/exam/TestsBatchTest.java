@@ -42,7 +42,7 @@ class TestsBatchTest {
     private Path folder;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("ci")
     void eachSubmissionGetsAReportAndAMarkAndASecondBatchGradesNothing() {
         for (String name : List.of("ada", "twin")) {
             handIn(name + "/ReplicatedSetTest.java", Specimens.exampleOf(LAB));

@@ -39,8 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
-@Tag("long")
+@Tag("ci")
 class VivaTest {
 
     private static final Subjects SUBJECTS = new Subjects();
@@ -71,7 +70,6 @@ class VivaTest {
 
     @ParameterizedTest
     @MethodSource("labsWithAViva")
-    @Tag("exhaustive")
     @Tag("weekly")
     void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(Lab lab) throws Ungradable {
         SubjectSources sources =
@@ -94,7 +92,6 @@ class VivaTest {
 
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
-    @Tag("exhaustive")
     void everySceneCanBePlayedByTheReference(Lab lab) throws Ungradable {
         LoadedSubject reference = SUBJECTS.load(Subject.Reference.argumentFor(lab));
 
@@ -136,7 +133,6 @@ class VivaTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void anotherNameOrSeedGetsOtherQuestions() throws Ungradable {
         SubjectSources same = SUBJECTS.find("solution:rumour");
 
@@ -167,7 +163,6 @@ class VivaTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aQuestionCountsOnlyWithItsLine() throws IOException {
         String sheet = VivaText.forLearner(viva);
         for (int number = 1; number <= 5; number++) {
@@ -192,7 +187,6 @@ class VivaTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void thePageSavesAnswersThatCanBeMarked() throws IOException {
         try (Browser browser = Browser.start()) {
             browser.open(Files.writeString(folder.resolve("viva.html"), viva.html()), 360, "dark");

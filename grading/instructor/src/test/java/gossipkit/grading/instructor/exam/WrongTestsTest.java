@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An honest mistake costs only itself, and guesses earn nothing. No file here has a package line. */
-@Tag("exhaustive")
+@Tag("ci")
 class WrongTestsTest {
     private static final Lab LAB = Labs.of("versions");
     private static final String MUTANT = "last-writer-wins";

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each update runs in a process of its own, which git kills together with itself. */
-@Tag("long")
+@Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class FastForwardTest {
     private static final String KILL = "kill -9 $(cat .git/kit.pid) $PPID";

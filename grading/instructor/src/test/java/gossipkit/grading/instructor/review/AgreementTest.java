@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reports of the reference, the starter and a mutant are in {@code kit verify}. */
-@Tag("long")
+@Tag("ci")
 class AgreementTest {
 
     @Test

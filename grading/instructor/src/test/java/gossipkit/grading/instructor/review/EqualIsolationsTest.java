@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 class EqualIsolationsTest {
 
     private static final IsolatedSubjects ISOLATED = IsolatedSubjects.start();
@@ -32,7 +31,6 @@ class EqualIsolationsTest {
         "../../mutants/variants/swim/all-timers, 4",
         "../../mutants/variants/swim/generous, 5"
     })
-    @Tag("exhaustive")
     @Tag("weekly")
     void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
         assertThat(VERIFICATION.hasSameReportIn(ISOLATED, new Subjects().find(subject), seed))

@@ -83,15 +83,12 @@ class LabsReviewTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void theReferencePrintsEachAnswerOfTheDebrief(Lab lab) {
         assertThat(new DebriefReview(Equipment.ofKit(), lab).review().flaws()).isEmpty();
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachExampleTestWorksAsALearnersTest() {
         Subjects subjects = new Subjects(KIT);
@@ -106,7 +103,7 @@ class LabsReviewTest {
 
     @ParameterizedTest
     @MethodSource(LABS)
-    @Tag("exhaustive")
+    @Tag("ci")
     void aBugOfTheHuntFailsTheItemOfItsMutant(Lab lab) {
         assertThat(new HuntReview(Equipment.ofKit(), lab)
                         .review(BUGS_GRADED, what -> {})

@@ -9,9 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A class of its own, so that it runs beside the flagship's {@link VerificationTest}, which takes as long. */
-@Tag("exhaustive")
 @Tag("weekly")
-@Tag("by-lab")
 class OtherLabsVerificationTest {
 
     static Stream<Lab> labs() {

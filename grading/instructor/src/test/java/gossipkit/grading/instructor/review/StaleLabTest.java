@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy of the lab {@code versions} in which one file is out of date: the review names that file and the line. */
-@Tag("long")
+@Tag("ci")
 class StaleLabTest {
 
     private static final Lab LAB = Labs.of("versions");
@@ -200,7 +200,6 @@ class StaleLabTest {
     }
 
     @Test
-    @Tag("slow")
     void aWorkedExampleThatShowsAnotherResult() {
         OutputFolder.writeFile(root.resolve(README), """
                 # A page

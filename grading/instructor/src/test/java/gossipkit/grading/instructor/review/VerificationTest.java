@@ -28,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises of each lab, as {@code kit verify} examines them. */
-@Tag("slow")
 class VerificationTest {
 
     static Stream<Lab> labs() {
@@ -36,9 +35,7 @@ class VerificationTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
-    @Tag("by-lab")
     void theFlagshipKeepsAllItsPromises() {
         assertKeepsItsPromises(Labs.flagship());
     }
@@ -60,7 +57,7 @@ class VerificationTest {
 
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
-    @Tag("exhaustive")
+    @Tag("ci")
     void doingNothingPassesNoCheck(Lab lab) {
         Verification verification = new Verification(new Subjects(), List.of(), CheckCatalogue.of(lab), 1);
 
@@ -79,7 +76,7 @@ class VerificationTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void aNewRuleNamesEachCorrectSolutionThatItBreaks() {
         Lab lab = Labs.of("versions");
         Grader grader = new Grader(
@@ -94,7 +91,7 @@ class VerificationTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("ci")
     void theQuickFormExaminesReferenceStarterAndClassicMistakes() {
         assertThat(KitRun.of("verify", "--quick", "--lab", "rumour").ending(0))
                 .contains(

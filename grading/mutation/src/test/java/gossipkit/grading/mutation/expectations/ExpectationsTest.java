@@ -19,12 +19,10 @@ import gossipkit.grading.mutation.expectations.Expectations.Result;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The weekly tests apply {@link Expectations} to all mutants. This is a quick sample, which shows that it can fail. */
-@Tag("slow")
 class ExpectationsTest {
 
     private static final String DEATH = "merge(suspicion.as(MemberState.DEAD), out);";

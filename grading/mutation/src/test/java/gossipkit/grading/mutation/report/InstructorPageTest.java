@@ -24,7 +24,6 @@ import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** The instructor's pages in a real browser. */
-@Tag("exhaustive")
 @Tag("weekly")
 class InstructorPageTest {
 

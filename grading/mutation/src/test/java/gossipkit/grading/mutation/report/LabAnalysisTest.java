@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real mutants, and checks that note each grade. */
-@Tag("long")
+@Tag("ci")
 class LabAnalysisTest {
 
     private static final List<Long> GRADED = new ArrayList<>();

@@ -91,7 +91,6 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("manyTerms")
-    @Tag("exhaustive")
     @Tag("weekly")
     void manyMoreTermsFollowTheModel(long seed, Site site) throws IOException {
         marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
@@ -99,15 +98,13 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("fewTerms")
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void moreTermsFollowTheModel(long seed, Site site) throws IOException {
         marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
     }
 
     @ParameterizedTest
     @MethodSource("oneTerm")
-    @Tag("slow")
     void marksFollowTheModelAndEachChangeIsListedWithItsCause(long seed, Site site) throws IOException {
         Term term = new Term(seed);
         MarkModel model = site.model(term);
@@ -196,8 +193,7 @@ class WholeTermTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "2, true"})
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void anUpdateThatLeavesTheLabAloneChangesNoMark(long seed, boolean atDeadline) throws Exception {
         Site site = atDeadline ? new GitSite(seed, "--at-deadline") : new GitSite(seed);
         marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
@@ -217,7 +213,6 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("manyGitTerms")
-    @Tag("exhaustive")
     @Tag("weekly")
     void everyStoryHoldsWithEveryPairOfCells(long seed, boolean atDeadline) throws IOException {
         GitTerm term = new GitTerm(seed, atDeadline, Story.ALL, folder);
@@ -227,15 +222,13 @@ class WholeTermTest {
 
     @ParameterizedTest
     @CsvSource({"0, true", "1, false"})
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void eachStoryGetsTheModelsMarkAndBetterWorkElsewhereIsListed(long seed, boolean atDeadline) throws IOException {
         playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), List.of());
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void anAnswerInTwoClonesLeavesNoMarkOnlyWhereItWouldWin() throws IOException {
         List<Story> stories = List.of(Story.ONLY_PULLED_ANSWER, Story.WORK_AND_ANSWER);
 
@@ -249,8 +242,7 @@ class WholeTermTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void zeroDaysInTheLateTableExcuseOnlyWhereLateWorkIsAccepted(boolean atDeadline) throws IOException {
         List<Cell> cells = List.of(new Cell("late", "days", 0));
         GitTerm term = new GitTerm(0, atDeadline, List.of(Story.LATE_AFTER_PUNCTUAL, Story.ONLY_LATE), folder);
@@ -264,16 +256,14 @@ class WholeTermTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "1, true"})
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void eachCellOfAPairHasAnEffectOrGetsAWord(long seed, boolean atDeadline) throws IOException {
         List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_AFTER_PUNCTUAL);
         playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void longNoticesPushNoOtherOutOfTheRemark() throws IOException {
         Outcome outcome = new GitTerm(1, false, Story.ALL, folder)
                 .batch(List.of(new Cell("adjust", "days", 0), new Cell("late", "days", 2)))
@@ -283,8 +273,7 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void allOutputsListTheSameLearners() throws IOException {
         List<Story> stories =
                 List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE, Story.ONLY_LATE);
@@ -297,8 +286,7 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void theUntouchedStarterGetsZeroWithoutANotice() throws IOException {
         Listings listings = new GitTerm(2, true, List.of(Story.NO_WORK), folder).command(List.of());
 
@@ -308,8 +296,7 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("ci")
     void gitNamesChangeNoMark() throws IOException {
         List<List<String>> draws = new ArrayList<>();
         for (int draw = 0; draw < 3; draw++) {
@@ -328,7 +315,6 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("oneTerm")
-    @Tag("slow")
     void anUneventfulTermListsNobody(long seed, Site site) throws IOException {
         Term term = uneventfulTerm(seed, site);
 
@@ -336,7 +322,6 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("slow")
     void clonesBesideAWorksheetWithoutSubmissionsListNobody() throws IOException {
         Term term = uneventfulTerm(0, new GitSite(0));
         String worksheet = Site.table(
@@ -350,7 +335,6 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("oneTerm")
-    @Tag("slow")
     void theResultsHaveOneFileOfMarksToUpload(long seed, Site site) throws IOException {
         batch(options(uneventfulTerm(seed, site), site));
 
