@@ -59,7 +59,7 @@ class GradeBenchmark {
     void handout() throws Exception {
         List<Launcher> handouts = handouts();
         compare(handouts, "solution", "grade", "swim");
-        compare(handouts, "solution", "grade", "swim", "--item", "bootstrap");
+        compare(handouts, "solution", "grade", "swim", "--task", "bootstrap");
         compare(handouts, "mutant:no-indirect-probe", "grade", "swim");
     }
 
@@ -79,8 +79,8 @@ class GradeBenchmark {
     @EnabledOnOs(OS.LINUX)
     void firstFailure() throws Exception {
         List<Launcher> handouts = handouts();
-        compareFirstFailure(handouts, "swim", "grade swim --item bootstrap");
-        compareFirstFailure(handouts, "mutant:no-indirect-probe", "grade swim --item indirect_probe");
+        compareFirstFailure(handouts, "swim", "grade swim --task bootstrap");
+        compareFirstFailure(handouts, "mutant:no-indirect-probe", "grade swim --task indirect_probe");
         compareFirstFailure(handouts, "mutant:no-indirect-probe", "grade swim");
     }
 

@@ -33,7 +33,7 @@ class WatchBenchmark {
         try (BufferedReader screen = watch.inputReader()) {
             awaitVerdict(screen);
             new Comparison<Double>()
-                    .with("grading/kit grade --item", () -> grade(kit, subject, isolation))
+                    .with("grading/kit grade --task", () -> grade(kit, subject, isolation))
                     .with("a save under grading/kit watch", () -> save(Path.of(subject), screen))
                     .measure(Math.max(ROUNDS_MIN, Sizes.ROUNDS))
                     .print("Seconds to the verdict on " + ITEM + ", isolation " + isolation, Double::doubleValue);
@@ -44,7 +44,7 @@ class WatchBenchmark {
     }
 
     private static double grade(Launcher kit, String subject, String isolation) throws Exception {
-        MeasuredCommand grade = kit.run("grade", subject, "--item", ITEM, "--isolation", isolation);
+        MeasuredCommand grade = kit.run("grade", subject, "--task", ITEM, "--isolation", isolation);
         assertThat(grade.output()).contains(ITEM + ".");
         return grade.wallSeconds();
     }

@@ -93,7 +93,7 @@ final class GradeCommand extends Subcommand {
     private boolean allFailures;
 
     @Option(
-            names = {"--task", "--item"},
+            names = "--task",
             paramLabel = "ID",
             description = {
                 "Grade only this task, such as ${bundle:firstTask} or 1, and skip the guarantees (end-to-end checks). A task is done when all its checks pass.",

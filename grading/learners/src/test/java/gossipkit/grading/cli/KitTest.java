@@ -48,7 +48,7 @@ class KitTest {
 
     @Test
     void statusZeroIsForThosePassed() {
-        assertThat(kit("grade", "idle", "--item", "bootstrap")).isZero();
+        assertThat(kit("grade", "idle", "--task", "bootstrap")).isZero();
         assertThat(out.toString())
                 .contains("[##########]    5.0 /  5")
                 .endsWith("score 5.0 of 5, task bootstrap only: done\n");
@@ -96,7 +96,7 @@ class KitTest {
     void misuseIsOneLineAndStatusTwo() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
         assertMisuse("no file or folder \"nowhere\"", "grade", "nowhere");
-        assertMisuse("no such task: nonsense; choose from bootstrap, ", "grade", "--item", "nonsense");
+        assertMisuse("no such task: nonsense; choose from bootstrap, ", "grade", "--task", "nonsense");
         assertMisuse("'abc' is not a long", "grade", "--seed", "abc");
         assertMisuse(
                 "cannot write to " + file.resolve("out"),
@@ -241,7 +241,7 @@ class KitTest {
                 .containsSubsequence(
                         "to solve a lab:", "  grade ", "to go further:", "  quiz ", "set up the kit:", "  doctor ");
         assertThat(kit.getSubcommands().get("grade").getUsageMessage())
-                .containsPattern("--task, --item=ID +Grade only")
+                .containsPattern("--task=ID +Grade only")
                 .contains("Exit codes:");
     }
 

@@ -27,7 +27,7 @@ class ReplayLastTest {
 
     @Test
     void theShortCommandRepeatsTheRunOfTheGrade(@TempDir Path out) {
-        String report = folder.run("grade --item hear --seed 5 --out " + out).ending(1);
+        String report = folder.run("grade --task hear --seed 5 --out " + out).ending(1);
         String command = report.replaceFirst("(?s).*? grading/kit (replay [^\n]*).*", "$1");
         String replayed = folder.run(command).ending(1);
 
@@ -40,7 +40,7 @@ class ReplayLastTest {
 
     @Test
     void lastRepeatsEachFailureAndDrawsTheFirst() {
-        folder.run("grade --item hear");
+        folder.run("grade --task hear");
 
         assertThat(folder.run("replay last").ending(1))
                 .startsWith("  " + CHECK + "  FAILED")
@@ -50,8 +50,8 @@ class ReplayLastTest {
 
     @Test
     void aGradeOfOneItemKeepsTheRunsOfOthers() {
-        folder.run("grade --item hear --seed 5");
-        folder.run("grade --item known");
+        folder.run("grade --task hear --seed 5");
+        folder.run("grade --task known");
         Subject own = new Subjects(folder.kit()).parse("rumour");
 
         assertThat(grades.failure(own, CHECK))
@@ -71,7 +71,7 @@ class ReplayLastTest {
     void whereNothingCanBeStoredTheReportKeepsItsTokens() throws IOException {
         Files.createDirectories(grades.file());
 
-        assertThat(folder.run("grade --item hear").ending(1)).contains("grading/kit replay " + CHECK + "~1~");
+        assertThat(folder.run("grade --task hear").ending(1)).contains("grading/kit replay " + CHECK + "~1~");
     }
 
     @Test

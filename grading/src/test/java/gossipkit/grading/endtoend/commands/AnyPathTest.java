@@ -31,7 +31,7 @@ class AnyPathTest {
             new Subjects().find("solution:versions").files().forEach(new OutputFolder(top.resolve("Zoë"))::write);
             String item = Labs.of("versions").items().get(0).id();
             ProcessBuilder builder = new ProcessBuilder(
-                            "kit/grading/kit", "grade", "Zoë", "--unsafe", "--item", item, "--out", "Résumé")
+                            "kit/grading/kit", "grade", "Zoë", "--unsafe", "--task", item, "--out", "Résumé")
                     .directory(top.toFile())
                     .redirectErrorStream(true);
             builder.environment().keySet().retainAll(List.of("PATH"));

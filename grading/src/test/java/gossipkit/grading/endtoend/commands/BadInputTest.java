@@ -49,7 +49,7 @@ class BadInputTest {
 
     @Test
     void anUnknownItemMutantOrNumber() {
-        assertMisuse("no such task: nonsense", "grade", "solution", "--item", "nonsense");
+        assertMisuse("no such task: nonsense", "grade", "solution", "--task", "nonsense");
         assertMisuse("no mutant \"no-incarnation\"", "grade", "mutant:no-incarnation");
         assertMisuse("no mutant \"nonsense\"", "mutants", "--only", "nonsense");
         assertMisuse("'one' is not a long", "grade", "solution", "--seed", "one");

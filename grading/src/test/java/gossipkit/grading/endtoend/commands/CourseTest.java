@@ -187,7 +187,7 @@ class CourseTest {
 
     @Test
     void gradeFindsTheChecksOnAMachineWithManyCores() throws Exception {
-        List<String> grade = List.of("grade", "solution:versions", "--item", "compare", "--course", "course");
+        List<String> grade = List.of("grade", "solution:versions", "--task", "compare", "--course", "course");
 
         assertThat(run(0, KitProcess.command(List.of("-XX:ActiveProcessorCount=4"), grade)))
                 .contains("10.0 of 10");
@@ -271,7 +271,7 @@ class CourseTest {
     void aHiddenCheckMayHaveTheNameOfAShownOneButNotOfAnotherHiddenOne() throws Exception {
         edit(CHECK, "sixtyMergesWithItselfKeepAValue", "statesMayComeInAnyOrder");
 
-        assertThat(kit(0, "grade solution:versions --item merge --show-hidden --json"))
+        assertThat(kit(0, "grade solution:versions --task merge --show-hidden --json"))
                 .contains("merge.states-may-come-in-any-order\"", "merge.states-may-come-in-any-order-hidden\"");
 
         write(
@@ -292,7 +292,7 @@ class CourseTest {
                         "class/ada/" + name,
                         text.replaceFirst("void merge\\(.*\\{", "$0 if (!read().values().isEmpty()) { return; }")));
 
-        kit(1, "grade class/ada --item merge --isolation none --out reports/one");
+        kit(1, "grade class/ada --task merge --isolation none --out reports/one");
         kit(0, "batch class --no-mutants --jobs 1 --isolation none --out code");
         write("class/ada/OwnTest.java", """
                 package gossipkit.exercise.versions;

@@ -50,7 +50,7 @@ class UnsafeOptionTest {
 
     @Test
     void aSubmissionIsRefusedWithWhatToDo() throws Exception {
-        Said said = kit("grade", submission.toString(), "--item", "bootstrap");
+        Said said = kit("grade", submission.toString(), "--task", "bootstrap");
 
         assertThat(said.status()).isEqualTo(ExitStatus.USAGE.code());
         assertThat(said.errors().lines())
@@ -72,7 +72,7 @@ class UnsafeOptionTest {
 
     @Test
     void itRunsIfTheUserSaysSoAndTheWeaknessIsTold() throws Exception {
-        Said said = kit("grade", submission.toString(), "--item", "bootstrap", "--unsafe");
+        Said said = kit("grade", submission.toString(), "--task", "bootstrap", "--unsafe");
 
         assertThat(said.status()).isEqualTo(ExitStatus.BELOW.code());
         assertThat(said.errors())
@@ -82,7 +82,7 @@ class UnsafeOptionTest {
 
     @Test
     void whatComesWithTheKitNeedsNoBox() throws Exception {
-        Said said = kit("grade", "exercise", "--item", "bootstrap", "--isolation", "process");
+        Said said = kit("grade", "exercise", "--task", "bootstrap", "--isolation", "process");
 
         assertThat(said.errors()).doesNotContain("bubblewrap");
 

@@ -101,7 +101,7 @@ class UntidySubmissionsTest {
         Path out = folder.resolve("out");
         handInUntidily(lab, submission);
         String task = lab.items().get(0).id();
-        kit("grade", submission.toString(), "--item", task, "--isolation", isolation, "--out", out.toString());
+        kit("grade", submission.toString(), "--task", task, "--isolation", isolation, "--out", out.toString());
         return new JsonMapper().readTree(out.resolve("report.json").toFile());
     }
 

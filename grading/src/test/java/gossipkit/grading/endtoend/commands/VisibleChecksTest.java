@@ -61,7 +61,7 @@ class VisibleChecksTest {
                 .anyMatch(path -> path.endsWith("MergeTest.java"))
                 .anyMatch(path -> path.endsWith("-sources.jar"));
         assertThat(handedOutWith("SelfMerge")).isEmpty();
-        assertThat(locally(0, "grade class/ada --item merge --isolation none"))
+        assertThat(locally(0, "grade class/ada --task merge --isolation none"))
                 .contains(ID + "  FAILED", "rule V1", "from its own state?");
     }
 

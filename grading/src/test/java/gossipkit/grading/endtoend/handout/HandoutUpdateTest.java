@@ -136,7 +136,7 @@ class HandoutUpdateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--message=Grade each push", "--amend"})
-    void theKitsWorkflowsLearnOfANewLabAndKeepTheirLimitToOne(String howCommitted) throws Exception {
+    void theKitsWorkflowsKeepTheirLimitToOneLabWhenALabIsAdded(String howCommitted) throws Exception {
         Lab swim = Labs.of("swim");
         Platform.GITHUB.write(Checkout.KIT, course, swim, Optional.empty(), Optional.empty());
         Platform.GITLAB.write(Checkout.KIT, course, swim, Optional.of("swim"), Optional.empty());
@@ -146,9 +146,8 @@ class HandoutUpdateTest {
         new Handout(Checkout.KIT.root(), List.of(swim, Labs.of("versions")), () -> text -> Optional.empty())
                 .update(new HandoutRepository(course));
 
-        assertThat(git(course, "show", "HEAD:.github/workflows/grade.yml"))
-                .contains("labs=\"swim versions\"", "only=\"\"");
-        assertThat(git(course, "show", "HEAD:.gitlab-ci.yml")).contains("labs=\"swim versions\"", "only=\"swim\"");
+        assertThat(git(course, "show", "HEAD:.github/workflows/grade.yml")).contains("only=\"\"");
+        assertThat(git(course, "show", "HEAD:.gitlab-ci.yml")).contains("only=\"swim\"");
         assertThat(git(course, "ls-tree", "HEAD", "grading/kit.cmd")).startsWith("100755");
         assertThat(git(course, "status", "--porcelain")).isEmpty();
     }

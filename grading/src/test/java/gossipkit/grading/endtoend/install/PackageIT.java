@@ -79,7 +79,7 @@ class PackageIT {
         OutputFolder.writeFile(checks.resolve("versions/SelfMergeChecks.java"), example);
         machine.administer("chmod", "-R", "a+rX", checks.resolve("versions").toString());
 
-        assertThat(machine.kit(0, "grade", "solution:versions", "--item=merge", "--json", "--course=ds"))
+        assertThat(machine.kit(0, "grade", "solution:versions", "--task=merge", "--json", "--course=ds"))
                 .contains("merge.hidden-1");
     }
 

@@ -48,7 +48,7 @@ class DocumentedOutputTest {
 
     @Test
     void theReportsInTheInstructionsAreReal() throws IOException {
-        String failing = kit("grade", "mutant:no-indirect-probe", "--item", "indirect_probe");
+        String failing = kit("grade", "mutant:no-indirect-probe", "--task", "indirect_probe");
         // Learners have no mutants: there, it is what their own class would get.
         List<String> reports =
                 List.of(kit("grade", "exercise"), failing.replace("mutant:no-indirect-probe", "exercise"));

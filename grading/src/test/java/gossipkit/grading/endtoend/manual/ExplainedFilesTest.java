@@ -30,7 +30,7 @@ class ExplainedFilesTest {
 
     @Test
     void thoseOfOneGrade() throws IOException {
-        kit("grade", "mutant:no-indirect-probe", "--item", "indirect_probe", "--out", folder.toString());
+        kit("grade", "mutant:no-indirect-probe", "--task", "indirect_probe", "--out", folder.toString());
 
         assertExplained();
     }

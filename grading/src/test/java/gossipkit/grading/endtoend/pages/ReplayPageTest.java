@@ -34,7 +34,7 @@ class ReplayPageTest {
         StringWriter json = new StringWriter();
         Kit.commandLine(Equipment.ofKit())
                 .setOut(new PrintWriter(json))
-                .execute("grade", MUTANT, "--item", "fanout_limit", "--json");
+                .execute("grade", MUTANT, "--task", "fanout_limit", "--json");
         token = json.toString().replaceAll("(?s).*?\"replay\": \"([^\"]*messages-do-not-grow[^\"]*)\".*", "$1");
     }
 

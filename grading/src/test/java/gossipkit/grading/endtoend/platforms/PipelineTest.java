@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
@@ -31,6 +32,7 @@ class PipelineTest {
 
     private static final String WORKFLOW = ".github/workflows/grade.yml";
     private static final String PIPELINE = ".gitlab-ci.yml";
+    private static final String VERSION_FILE = "grading/jars/version.txt";
 
     @TempDir
     private Path repository;
@@ -39,6 +41,7 @@ class PipelineTest {
     void handOutTwoLabsInJava21() {
         Stream.of("grading/jars/kit.jar", "exercise/sets/README.md", "exercise/tides/README.md")
                 .forEach(file -> OutputFolder.writeFile(repository.resolve(file), ""));
+        OutputFolder.writeFile(repository.resolve(VERSION_FILE), KitVersion.text());
         OutputFolder.writeFile(repository.resolve("pom.xml"), "<maven.compiler.release>21</maven.compiler.release>");
     }
 
@@ -49,6 +52,16 @@ class PipelineTest {
 
         assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 25", "only=\"tides\"");
         assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:25");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"github, " + WORKFLOW, "gitlab, " + PIPELINE})
+    void aHandoutOfAnEarlierReleaseMustBeUpdatedFirst(String platform, String file) {
+        OutputFolder.writeFile(repository.resolve(VERSION_FILE), "2.0.0\n");
+
+        assertThat(KitRun.of("package", platform, "--out", repository).ending(2))
+                .contains("is older than this kit", "--update");
+        assertThat(repository.resolve(file)).doesNotExist();
     }
 
     @Test
@@ -63,10 +76,10 @@ class PipelineTest {
         ", true, '', 0",
         ", echo tides, tides, 0",
         ", echo sets tides, sets tides, 1",
-        ", exit 2, sets tides, 1",
+        ", exit 2, '', 2",
         "tides, echo sets; echo tides, tides, 0",
         "tides, echo sets, '', 0",
-        "sets, exit 2, sets, 1"
+        "sets, exit 2, '', 2"
     })
     @EnabledOnOs(OS.LINUX)
     void eachBegunLabIsGradedAndOnlyTheseCanFailTheJob(String only, String begun, String graded, int status)

@@ -14,7 +14,17 @@ final class Fields {
     /** Keys that a file has only where there is something to say, and keys that are data. */
     private static final String OPTIONAL = "(/items\\[]/checks\\[]/hint|/statistics\\[]/theory|/deploy/files/).*";
 
+    /** Copies of other fields, which releases up to 2.0.0 wrote into the files on a cohort. */
+    private static final String COPIES = "/submissions\\[]/(exactly|nearly)Like.*|(exactly|nearly) like|one|other";
+
     private Fields() {}
+
+    /** The fields in a file of an earlier release that this kit must write too. */
+    static Set<String> promisedBy(Path file) {
+        Set<String> fields = of(file);
+        fields.removeIf(field -> field.matches(COPIES));
+        return fields;
+    }
 
     static Set<String> of(Path file) {
         String text = TextFile.read(file);

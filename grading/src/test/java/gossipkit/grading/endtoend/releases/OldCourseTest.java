@@ -371,7 +371,7 @@ class OldCourseTest {
         instructor.kit(exitCode, "report --with-pit --out report" + TILL);
 
         for (String file : REPORT_FILES) {
-            assertThat(Fields.of(folder.resolve(file))).as(file).containsAll(Fields.of(recorded.resolve(file)));
+            assertThat(Fields.of(folder.resolve(file))).as(file).containsAll(Fields.promisedBy(recorded.resolve(file)));
         }
     }
 

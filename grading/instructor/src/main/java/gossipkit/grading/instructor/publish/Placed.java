@@ -51,7 +51,6 @@ record Placed(String resource, String path) {
     String text(Lab lab, GradedLabs all) {
         String filled = Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
-                .replace("@labs@", String.join(" ", all.names()))
                 .replace("@minutes@", Long.toString(Math.max(MINUTES_MIN, all.minutes())))
                 .replace("@only@", all.only().orElse(""))
                 .replace("@java@", Integer.toString(JavaRelease.DEFAULT.number()))

@@ -156,7 +156,7 @@ class HiddenChecksTest {
 
     @Test
     void aHiddenSeedIsNowhere() throws IOException {
-        String all = grade(CheckCatalogue.of(Swim.LAB), "--item", "indirect_probe", "--hidden-seed", secretFile);
+        String all = grade(CheckCatalogue.of(Swim.LAB), "--task", "indirect_probe", "--hidden-seed", secretFile);
 
         assertThat(all)
                 .contains("hidden seed", "\"seed\": null", "node1 with scripted peers, ")
@@ -166,9 +166,9 @@ class HiddenChecksTest {
 
     @Test
     void aHiddenSeedIsGradedAsAnyOther() throws IOException {
-        assertThat(points(grade(CheckCatalogue.of(Swim.LAB), "--item", "leave", "--hidden-seed", secretFile)))
+        assertThat(points(grade(CheckCatalogue.of(Swim.LAB), "--task", "leave", "--hidden-seed", secretFile)))
                 .isEqualTo(
-                        points(grade(CheckCatalogue.of(Swim.LAB), "--item", "leave", "--seed", Long.toString(NUMBER))));
+                        points(grade(CheckCatalogue.of(Swim.LAB), "--task", "leave", "--seed", Long.toString(NUMBER))));
     }
 
     @Test
@@ -206,13 +206,13 @@ class HiddenChecksTest {
         assertThat(said).doesNotContain(secret);
         assertMisuse("exists already", "hidden-seed", "--out", file.toString());
         assertThat(file).hasContent(secret);
-        KitRun.of("grade", "solution:versions", "--item", "compare", "--hidden-seed", file)
+        KitRun.of("grade", "solution:versions", "--task", "compare", "--hidden-seed", file)
                 .ending(0);
     }
 
     @Test
     void aSecretIsTheSameAsPowerShellWritesIt() throws IOException {
-        Object[] grade = {"grade", "solution:versions", "--item", "compare", "--hidden-seed", secretFile};
+        Object[] grade = {"grade", "solution:versions", "--task", "compare", "--hidden-seed", secretFile};
         String inUtf8 = KitRun.of(grade).ending(0);
 
         Files.writeString(Path.of(secretFile), "\ufeff" + SECRET + "\r\n", StandardCharsets.UTF_16LE);

@@ -3,34 +3,36 @@ package gossipkit.grading.instructor.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OldHandoutsTest {
-
-    private static final String LEARNERS_JARS = "grading/jars/gossipkit/gossipkit-learners/";
 
     @TempDir
     private Path handout;
 
     @ParameterizedTest
-    @CsvSource({"1.3.0-57a18326, true", "1.8.0-57a18326, true", "1.9.0-57a18326, false"})
-    void withoutAVersionFileTheJarsTellWhetherItGradesOnlyCode(String jars, boolean onlyCode) throws IOException {
-        Files.createDirectories(handout.resolve(LEARNERS_JARS + jars));
+    @CsvSource({"2.0.0, true", "'', true", "<<<<<<< HEAD, true", "100.0.0, false"})
+    void theVersionFileTellsWhetherAHandoutIsOlder(String version, boolean isOlder) {
+        OutputFolder.writeFile(handout.resolve(Contents.VERSION_FILE), version + "\n");
 
-        assertThat(OldHandouts.gradesOnlyCode(handout)).isEqualTo(onlyCode);
+        assertThat(OldHandouts.isOlderThanKit(handout)).isEqualTo(isOlder);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"grading/jars/kit.jar", "grading/kit"})
+    void aHandoutWithoutAVersionFileIsOlder(String file) {
+        OutputFolder.writeFile(handout.resolve(file), "");
+
+        assertThat(OldHandouts.isOlderThanKit(handout)).isTrue();
     }
 
     @Test
-    void theVersionFileCountsAlthoughAnOldFolderOfJarsIsLeft() throws IOException {
-        Files.createDirectories(handout.resolve(LEARNERS_JARS + "1.8.0-57a18326"));
-        OutputFolder.writeFile(handout.resolve(Contents.VERSION_FILE), "2.0.0\n");
-
-        assertThat(OldHandouts.gradesOnlyCode(handout)).isFalse();
+    void anEmptyFolderIsNoOlderHandout() {
+        assertThat(OldHandouts.isOlderThanKit(handout)).isFalse();
     }
 }

@@ -27,8 +27,7 @@ jobs:
         run: |
           # These matchers of setup-java would turn printed text into annotations.
           for owner in java javac maven-javac; do echo "::remove-matcher owner=$owner::"; done
-          # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
-          labs=$(bash grading/kit labs --begun) || labs="@labs@"
+          labs=$(bash grading/kit labs --begun) || exit
           # The lab that kit package got with --lab. If it is empty, all labs count.
           only="@only@"
           [ -z "$only" ] || labs=$(printf '%s\n' $labs | grep -Fx "$only" || true)

@@ -6,8 +6,7 @@ grade:
   timeout: @minutes@ minutes # set by kit package
   script:
     - |
-      # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
-      labs=$(bash grading/kit labs --begun) || labs="@labs@"
+      labs=$(bash grading/kit labs --begun) || exit
       # The lab that kit package got with --lab. If it is empty, all labs count.
       only="@only@"
       [ -z "$only" ] || labs=$(printf '%s\n' $labs | grep -Fx "$only" || true)
@@ -16,8 +15,6 @@ grade:
       failed=
       for lab in $labs; do
         bash grading/kit grade "$lab" --isolation process --out "grade/$lab" || { status=$?; failed="$failed $lab"; }
-        # Scripts that were written for one lab read its reports from the folder grade.
-        [ -f grade/report.json ] || [ ! -f "grade/$lab/report.json" ] || cp "grade/$lab"/* grade
       done
       [ -z "$failed" ] || echo "Labs without a pass:$failed"
       exit "$status"
