@@ -14,19 +14,19 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: @minutes@ # set by kit package
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: @java@
+          # Its matchers would turn printed text into annotations.
+          problem-matcher: false
       # Here learners' own code runs in their own repository. So it needs no sandbox: a separate process limits its time
       # and memory, and there are no secrets to read.
       - name: Grade
         run: |
-          # These matchers of setup-java would turn printed text into annotations.
-          for owner in java javac maven-javac; do echo "::remove-matcher owner=$owner::"; done
           labs=$(bash grading/kit labs --begun) || exit
           # The lab that kit package got with --lab. If it is empty, all labs count.
           only="@only@"
@@ -52,7 +52,7 @@ jobs:
         if: ${{ !cancelled() }}
         # A full storage quota must not fail a lab that has passed.
         continue-on-error: true
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: reports
           path: ${{ runner.temp }}/grade/*/report.html
