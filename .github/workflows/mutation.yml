@@ -13,12 +13,12 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
       # The last report, to compare with, and the results of labs that have not changed.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             target/mutation-report
@@ -38,7 +38,7 @@ jobs:
           mvn -B -ntp verify -Pmutation -DskipTests
           mvn -B -ntp test -pl solution -am -Dtest=EquivalentMutationsCheck '-Dlab=*'
         if: ${{ !cancelled() }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: mutation-report
