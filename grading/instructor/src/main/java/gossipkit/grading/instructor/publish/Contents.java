@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 final class Contents {
 
-    private static final List<String> FILES = List.of(
-            ".gitattributes", ".gitignore", "LICENSE", "pom.xml", KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
+    private static final List<String> FILES =
+            List.of(".gitattributes", ".gitignore", "LICENSE", KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
     /** What lies here is laid over the rest. */
     private static final String OVERLAY = "grading/src/handout";
 

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.core.base.GraderFault;
 import java.util.regex.Pattern;
 
-/** What is for instructors stands between two marker lines, in documents and in Maven's files alike. */
+/** In a page, what is for instructors stands between two marker lines. */
 final class Cuts {
 
     private static final String BEGIN = "<!-- not in the handout -->";

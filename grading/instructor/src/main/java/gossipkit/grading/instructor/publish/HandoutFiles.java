@@ -20,11 +20,11 @@ record HandoutFiles(SortedMap<String, byte[]> ofKit, SortedMap<String, byte[]> o
         }
     }
 
-    /** Adds a file by its path from the root. Markdown and XML files pass through {@link Cuts}. */
+    /** Adds a file by its path from the root. Markdown files pass through {@link Cuts}. */
     void add(Path root, Path file) throws IOException {
         String path = PathOrder.withSlashes(root.relativize(file));
         byte[] content = PortableFiles.read(file);
-        if (path.endsWith(".md") || path.endsWith(".xml")) {
+        if (path.endsWith(".md")) {
             add(path, Cuts.cut(path, new String(content, StandardCharsets.UTF_8)));
         } else {
             ofKit.put(path, content);

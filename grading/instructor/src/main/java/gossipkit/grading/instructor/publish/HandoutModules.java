@@ -23,9 +23,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
             addLab(lab);
         }
         files.ofKit().keySet().removeIf(Contents::isHidden);
-        // A handout depends on the version of the grader's jars, not on its own project version.
-        files.replace("pom.xml", "${project.version}", graderVersion);
-        files.replace("pom.xml", "<module>grading/parent</module>", "<module>grading</module>");
+        files.replace("pom.xml", "{grader}", graderVersion);
         if (files.ofTeachers().containsKey("pom.xml")) {
             renameKitPom();
         }
