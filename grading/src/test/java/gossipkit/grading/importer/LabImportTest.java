@@ -41,7 +41,7 @@ class LabImportTest {
     private Path folder;
 
     @Test
-    void theStarterHasWhatOthersNeedAndNothingElseOfTheReference() throws IOException {
+    void theStarterHasWhatOthersNeedAndNothingElseOfTheReference() throws Exception {
         Path starter = pile("""
         /** How many fit. */ static final int SIZE = 1 + 1; /** secret */ private int secret; int secretToo() { return 1; }
         enum Kind { A(7) { int rank() { return 1; } }; Kind(int secret) {} abstract int rank(); }
@@ -62,7 +62,8 @@ class LabImportTest {
         List<ExerciseSource> sources = List.of(
                 ExerciseSource.read("Pile.java", starter),
                 ExerciseSource.read("Stack.java", folder.resolve("in/Stack.java")));
-        assertThat(JavaText.analyze(sources, List.of(), JavaRelease.DEFAULT)).hasSize(2);
+        assertThat(new ExerciseCompiler(List.of(), JavaRelease.DEFAULT).analyze(sources))
+                .hasSize(2);
     }
 
     @Test

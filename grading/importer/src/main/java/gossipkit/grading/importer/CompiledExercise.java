@@ -1,9 +1,9 @@
 package gossipkit.grading.importer;
 
+import com.sun.source.util.JavacTask;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compiler.SourceMembers;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class CompiledExercise {
         used = folder.reachedFrom(start);
         requireDistinctNames();
         findLibraries(options, earlier);
-        trees = compile(release);
+        trees = compile();
         addSharedClasses(earlier);
         addOfferedLibraries(earlier);
     }
@@ -121,22 +121,22 @@ final class CompiledExercise {
                 .toList();
         if (!shared.isEmpty() && compiles(all)) {
             used = all;
-            trees = compile(release);
+            trees = compile();
         }
     }
 
     /** Whether the file has a TODO, or only types without members. */
     private static boolean isUnfinished(ExerciseSource source) {
         return source.text().contains("TODO")
-                || new SourceMembers(source.text()).tokens().size()
-                        == source.types().size();
+                || !source.isCompact()
+                        && source.members().tokens().size() == source.types().size();
     }
 
     boolean compiles(Collection<ExerciseSource> sources) throws IOException {
         try {
-            JavaText.analyze(sources, libraries.jars(), release);
+            analyze(sources);
             return true;
-        } catch (UsageError compileError) {
+        } catch (CompileFailure _) {
             return false;
         }
     }
@@ -207,7 +207,7 @@ final class CompiledExercise {
     }
 
     /** Maven is asked only if something is missing: most build files name nothing but JUnit. */
-    private Map<ExerciseSource, JavaText> compile(JavaRelease release) throws IOException {
+    private Map<ExerciseSource, JavaText> compile() throws IOException {
         for (ExerciseSource source : used) {
             if (source.words().contains("lombok")) {
                 throw source.refusal(
@@ -216,24 +216,32 @@ final class CompiledExercise {
             }
         }
         try {
-            return JavaText.analyze(used, libraries.jars(), release);
-        } catch (UsageError notCompiled) {
-            BuildFile build = buildFile().orElseThrow(() -> withCause(notCompiled));
-            try {
-                libraries.require(build.dependencies());
-            } catch (UsageError notFetched) {
-                throw new UsageError(notCompiled.getMessage() + "\n" + notFetched.getMessage(), notFetched);
-            }
+            return analyze(used);
+        } catch (CompileFailure failure) {
+            fetchLibrariesAfter(failure);
         }
         try {
-            return JavaText.analyze(used, libraries.jars(), release);
-        } catch (UsageError notCompiled) {
-            throw withCause(notCompiled);
+            return analyze(used);
+        } catch (CompileFailure failure) {
+            throw failure.refusal();
         }
     }
 
-    private UsageError withCause(UsageError notCompiled) {
-        return NewerJunit.explain(notCompiled, folder).orElse(notCompiled);
+    private Map<ExerciseSource, JavaText> analyze(Collection<ExerciseSource> sources)
+            throws IOException, CompileFailure {
+        return new ExerciseCompiler(libraries.jars(), release).analyze(sources);
+    }
+
+    private void fetchLibrariesAfter(CompileFailure failure) throws IOException {
+        if (!failure.mayLackLibrary()) {
+            throw failure.refusal();
+        }
+        BuildFile build = buildFile().orElseThrow(failure::refusal);
+        try {
+            libraries.require(build.dependencies());
+        } catch (UsageError notFetched) {
+            throw new UsageError(failure.refusal().getMessage() + "\n" + notFetched.getMessage(), notFetched);
+        }
     }
 
     /** The build file in the nearest folder above the tests. */
@@ -267,6 +275,11 @@ final class CompiledExercise {
 
     JavaText tree(ExerciseSource source) {
         return trees.get(source);
+    }
+
+    JavacTask compilationOfTests() {
+        return tree(used.stream().filter(folder::hasTests).findFirst().orElseThrow())
+                .task();
     }
 
     /** The top-level types of a file. */

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.SourceMembers;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.imported.SolutionMarkers;
 import gossipkit.grading.core.submission.SourceOutline;
@@ -44,7 +45,7 @@ record ExerciseSource(
     /** A file with a syntax error counts as one type with the file's name. */
     static ExerciseSource of(String path, Path file, String text) {
         String name = file.getFileName().toString().replace(".java", "");
-        List<String> types = JavaText.parse(text).stream()
+        List<String> types = JavaText.parse(file, text).stream()
                 .flatMap(whole -> whole.types().stream())
                 .map(type -> type.getSimpleName().toString())
                 .sorted(Comparator.comparing(type -> !type.equals(name)))
@@ -66,6 +67,14 @@ record ExerciseSource(
 
     String name() {
         return types.get(0);
+    }
+
+    boolean isCompact() {
+        return SourceOutline.of(text).isCompact();
+    }
+
+    SourceMembers members() {
+        return new SourceMembers(file.getFileName().toString(), text);
     }
 
     String qualifiedName() {

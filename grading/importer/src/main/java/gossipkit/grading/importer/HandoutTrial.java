@@ -2,7 +2,6 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.ProjectFolder;
@@ -89,10 +88,9 @@ final class HandoutTrial {
             }
         }
         try {
-            JavaText.analyze(sources, CourseFolder.withoutNotes(lab.resolve("lib")), release);
-        } catch (UsageError error) {
-            String withoutRemedy = error.getMessage().lines().findFirst().orElseThrow();
-            errors.add("with the reference put in, " + withoutRemedy.replace(root + File.separator, ""));
+            new ExerciseCompiler(CourseFolder.withoutNotes(lab.resolve("lib")), release).analyze(sources);
+        } catch (CompileFailure failure) {
+            errors.add("with the reference put in, " + failure.getMessage().replace(root + File.separator, ""));
         }
         return errors;
     }

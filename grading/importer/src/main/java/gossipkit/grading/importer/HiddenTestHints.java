@@ -78,12 +78,12 @@ final class HiddenTestHints {
                         && options.starter().isEmpty()) {
             return Set.of();
         }
-        SourceMembers members = new SourceMembers(file.text());
+        SourceMembers members = file.members();
         List<SolutionMarkers.Region> regions = file.marked();
         Stream<String> names = exercise.folder()
                 .inStarter(file)
                 .filter(copy -> !copy.equals(file))
-                .map(copy -> members.differingFrom(new SourceMembers(copy.text())).stream())
+                .map(copy -> members.differingFrom(copy.members()).stream())
                 .orElseGet(() -> members.tokens().entrySet().stream()
                         .filter(member -> member.getValue().stream()
                                 .anyMatch(token -> ExerciseSource.isIn(regions, token.start())))

@@ -144,8 +144,8 @@ public final class LabImport {
                     .refusal("is used by no test that counts. Add one that is not disabled, and that needs this class");
         }
         yaml.record(trial, tried);
-        GraderAnnotations annotations = new GraderAnnotations(
-                draft.roles().exercise().tree(draft.roles().mainClass()).task(), checks);
+        GraderAnnotations annotations =
+                new GraderAnnotations(draft.roles().exercise().compilationOfTests(), checks);
         PointShares points = new PointShares(yaml.card(), checks, annotations, trial.rows());
         if (earlier.exists()) {
             points.keep(draft.tasks(), earlier.checks(), disabled.enabled());
@@ -214,10 +214,7 @@ public final class LabImport {
             draft.writeCard(folder);
             return trial(ProjectBuild.lab(sourcesIn(folder), release), draft, folder);
         } catch (UsageError failed) {
-            UsageError explained = NewerJunit.explain(
-                            failed, draft.roles().exercise().folder())
-                    .orElse(failed);
-            throw new UsageError(explained.getMessage() + ImportSummary.possibleCauses(draft), failed);
+            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes a starter file from a reference file by cutting out the code between markers like {@code BEGIN SOLUTION}. */
 final class MarkedStarter {
@@ -22,7 +23,8 @@ final class MarkedStarter {
     static Optional<String> of(ExerciseSource source, SourceRoles roles) {
         JavaText tree = roles.exercise().tree(source);
         Set<String> tested = roles.with(FileRole.TESTS, FileRole.PRIVATE).stream()
-                .flatMap(test -> test.words().stream())
+                // Tests that use reflection have a method's name in a string.
+                .flatMap(test -> Stream.concat(test.words().stream(), test.strings()))
                 .collect(Collectors.toSet());
         StringBuilder text = new StringBuilder();
         int copiedUpTo = 0;

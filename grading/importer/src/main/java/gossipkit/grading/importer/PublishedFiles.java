@@ -143,18 +143,17 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     }
 
     private List<String> hiddenByOption(ExerciseSource test) {
-        return new SourceMembers(test.text())
-                .tokens().keySet().stream()
-                        .filter(member -> options.hidden().stream()
-                                .anyMatch(name -> name.contains("#")
-                                        && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
-                        .toList();
+        return test.members().tokens().keySet().stream()
+                .filter(member -> options.hidden().stream()
+                        .anyMatch(name ->
+                                name.contains("#") && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
+                .toList();
     }
 
     /** Returns the starter's copy of a test. Each of {@code members} is cut, unless it differs from the solution's. */
     static byte[] withoutShared(List<String> members, ExerciseSource test, ExerciseSource copy) throws IOException {
-        SourceMembers ofCopy = new SourceMembers(copy.text());
-        List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);
+        SourceMembers ofCopy = copy.members();
+        List<String> differing = test.members().differingFrom(ofCopy);
         List<String> shared = members.stream()
                 .filter(name -> !differing.contains(name.replaceAll("[#$]", ".")))
                 .toList();

@@ -65,7 +65,7 @@ final class SourceSkeleton {
                 .filter(type -> source.types().size() == 1
                         || type.getModifiers().getFlags().contains(Modifier.PUBLIC)
                         || needed.contains(type.getSimpleName().toString()))
-                .map(type -> javadoc(type) + type(type) + "\n")
+                .map(type -> source.isCompact() ? compact(type) : javadoc(type) + type(type) + "\n")
                 .collect(Collectors.joining("\n"));
         Set<String> words = ExerciseSource.wordsIn(types);
         String imports = source.unit().getImports().stream()
@@ -95,7 +95,19 @@ final class SourceSkeleton {
         return marked.stream().anyMatch(region -> region.start() < end && start < region.end());
     }
 
+    private String compact(ClassTree type) {
+        return String.join("\n\n", members(type)) + "\n";
+    }
+
     private String type(ClassTree type) {
+        return header(type) + "{\n"
+                + members(type).stream()
+                        .map(member -> "\n" + member.indent(INDENT).replaceAll("(?m)^ +$", ""))
+                        .collect(Collectors.joining())
+                + "}";
+    }
+
+    private List<String> members(ClassTree type) {
         List<String> members = new ArrayList<>();
         if (type.getKind() == Tree.Kind.ENUM) {
             members.add(source.symbolOf(type).getEnclosedElements().stream()
@@ -113,11 +125,7 @@ final class SourceSkeleton {
                 members.add(javadoc(nested) + type(nested));
             }
         }
-        return header(type) + "{\n"
-                + members.stream()
-                        .map(member -> "\n" + member.indent(INDENT).replaceAll("(?m)^ +$", ""))
-                        .collect(Collectors.joining())
-                + "}";
+        return members;
     }
 
     /** Returns the declaration up to the first brace that is not in the arguments of an annotation. */
@@ -150,6 +158,12 @@ final class SourceSkeleton {
         if (method.getReturnType() == null) {
             return owner.getKind() != Tree.Kind.ENUM
                     && (!isPrivate(method) || constructors(owner).allMatch(SourceSkeleton::isPrivate));
+        }
+        if (source.isCompact()
+                && source.types().contains(owner)
+                && method.getName().contentEquals("main")) {
+            // A compact source file does not compile without it.
+            return !isPrivate(method);
         }
         Set<Modifier> modifiers = source.symbolOf(method).getModifiers();
         boolean mayOverride = !modifiers.contains(Modifier.STATIC)

@@ -8,7 +8,6 @@ import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +36,11 @@ class GraderAnnotationsTest {
     @TempDir
     private Path folder;
 
-    private JavacTask analysed(String onClass, String onMethod) throws IOException {
+    private JavacTask analysed(String onClass, String onMethod) throws Exception {
         new SampleExercise(folder).with("project/DieTest.java", TESTS.formatted(onClass, onMethod));
         ExerciseSource source = ExerciseSource.read("DieTest.java", folder.resolve("project/DieTest.java"));
-        return JavaText.analyze(List.of(source), List.of(), JavaRelease.DEFAULT)
+        return new ExerciseCompiler(List.of(), JavaRelease.DEFAULT)
+                .analyze(List.of(source))
                 .get(source)
                 .task();
     }
@@ -57,7 +57,7 @@ class GraderAnnotationsTest {
             @Tag("maxpoints=16")           | @Points("22.1")                              | []       | [@Points("22.1"), @Tag("maxpoints=16")]
             """)
     void pointsCountForEachRowOrAreListedAsUnread(String onClass, String onMethod, String weights, String unread)
-            throws IOException {
+            throws Exception {
         JavacTask javac = analysed(onClass, onMethod);
         new SampleExercise(folder).with("project/Die.java", "class Die {}").with("lab.yaml", """
                 id: dice
@@ -87,7 +87,7 @@ class GraderAnnotationsTest {
             @Exam   | @GradedTest                                | true
             @Hidden | @Public                                    | false
             """)
-    void theNearestStatedVisibilityCounts(String onClass, String onMethod, Boolean hidden) throws IOException {
+    void theNearestStatedVisibilityCounts(String onClass, String onMethod, Boolean hidden) throws Exception {
         TypeElement type = analysed(onClass, onMethod).getElements().getTypeElement("DieTest");
 
         assertThat(GraderAnnotations.hides(

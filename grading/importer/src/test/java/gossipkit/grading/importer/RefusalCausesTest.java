@@ -1,12 +1,13 @@
 package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.JavaRelease;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,38 +74,25 @@ class RefusalCausesTest {
     }
 
     @ParameterizedTest
-    @Tag("ci")
-    @CsvSource({"@org.junit.jupiter.api.util.DefaultLocale, does not compile", "'', the reference fails toll.car"})
-    void aRefusalNamesBothVersionsOfJunit(String annotation, String finding) throws IOException {
-        SampleExercise exercise = new SampleExercise(folder)
-                .with("in/gradle/libs.versions.toml", "junit = \"6.1.0\"")
-                .with("in/Toll.java", TOLL)
-                .with(
-                        "in/TollTest.java",
-                        annotation
-                                + " class TollTest { @org.junit.jupiter.api.Test void car() { assert Toll.of(2) < 0; } }");
-
-        assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS))
-                .hasMessageContainingAll("libs.versions.toml names JUnit 6.1.0", "with JUnit 5", finding)
-                .hasMessageNotContainingAny("Correct the reference", "--library");
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        pom.xml          | <artifactId>junit-bom</artifactId> <version>6.0.1</version>                | true
-        pom.xml          | <version.junit>6.0.1</version.junit>                                       | true
-        pom.xml          | <junit.jupiter.version>6.0.1</junit.jupiter.version>                       | true
-        build.gradle     | testImplementation 'org.junit.jupiter:junit-jupiter:6.0.1'                 | true
-        build.gradle     | testImplementation group: 'x', name: 'junit-jupiter', version: '6.0.1'     | true
-        build.gradle.kts | useJUnitJupiter("6.0.1")                                                   | true
-        junit-platform-console-standalone-6.0.1.jar | ``                                              | true
-        pom.xml          | <artifactId>junit-jupiter</artifactId> <version>5.16.0</version>           | false
-        pom.xml          | <artifactId>cucumber-junit</artifactId> <version>7.15.0</version>          | false
-        README.md        | junit 6.0.1                                                                | false
+        JAVA_25 | boolean b(long n) { return n instanceof int small; } | a preview feature of Java
+        JAVA_25 | Object o = StableValue.of();                         | a preview feature of Java
+        JAVA_17 | int n = java.util.List.of(1).getFirst();             | Set java: 21 in course.yaml
+        JAVA_17 | void f() { IO.println(1); }                          | Set java: 25 in course.yaml
+        JAVA_21 | Toll() { int n = 1; super(); }                       | Set java: 25 in course.yaml
+        JAVA_25 | Object o = java.util.List.ofLater(1);                | Java 25 does not have that
+        JAVA_25 | java.later.Lane lane;                                | Java 25 does not have that
+        JAVA_25 | org.junit.jupiter.api.Later later;                   | The kit's JUnit
+        JAVA_25 | org.road.Sign sign;                                  | with --library
+        JAVA_17 | org.road.Sign sign;                                  | with --library
+        JAVA_25 | int n = "four";                                      | Correct it
         """)
-    void aNewerJunitIsFoundWhereBuildsNameIt(String name, String text, boolean isNewer) throws IOException {
-        Path file = Files.writeString(folder.resolve(name), text);
+    void aCompileErrorHasTheAdviceForItsOwnCause(JavaRelease release, String member, String advice) {
+        ExerciseSource toll =
+                ExerciseSource.of("Toll.java", folder.resolve("Toll.java"), "class Toll { " + member + " }");
 
-        assertThat(NewerJunit.namedIn(Map.of(name, file)).isPresent()).isEqualTo(isNewer);
+        assertThatExceptionOfType(CompileFailure.class)
+                .isThrownBy(() -> new ExerciseCompiler(List.of(), release).analyze(List.of(toll)))
+                .satisfies(failure -> assertThat(failure.refusal()).hasMessageContaining(advice));
     }
 }

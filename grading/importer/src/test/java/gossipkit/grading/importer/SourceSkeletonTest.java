@@ -3,7 +3,6 @@ package gossipkit.grading.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -12,19 +11,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceSkeletonTest {
-    private static String starterOf(String reference) throws IOException {
+    private static String starterOf(String reference) throws Exception {
         JavaText text = analyze(reference);
         return new SourceSkeleton(text, Set.of(), List.of()).starter(_ -> 1);
     }
 
-    private static JavaText analyze(String text) throws IOException {
+    private static JavaText analyze(String text) throws Exception {
         ExerciseSource source =
                 ExerciseSource.of("Calc.java", Path.of("Calc.java").toAbsolutePath(), text);
-        return JavaText.analyze(List.of(source), List.of(), JavaRelease.DEFAULT).get(source);
+        return new ExerciseCompiler(List.of(), JavaRelease.DEFAULT)
+                .analyze(List.of(source))
+                .get(source);
     }
 
     @Test
-    void markdownCommentsStayWithTheirDeclarations() throws IOException {
+    void markdownCommentsStayWithTheirDeclarations() throws Exception {
         assertThat(starterOf("""
                 /// Adds numbers.
                 public class Calc {
@@ -49,7 +50,7 @@ class SourceSkeletonTest {
                 "\n// /** The trick. */\n",
                 "\n/**/ /* The trick. */"
             })
-    void otherCommentsAreKeptBackAndHideNoJavadoc(String comment) throws IOException {
+    void otherCommentsAreKeptBackAndHideNoJavadoc(String comment) throws Exception {
         assertThat(starterOf("public class Calc { private int n;" + comment + "public void a() {} /** Public. */"
                         + comment + "public void b() {} }"))
                 .contains("    /** Public. */\n    public void b()")
@@ -57,7 +58,7 @@ class SourceSkeletonTest {
     }
 
     @Test
-    void aStarterCompilesWithTheTypesOfAnImportedModule() throws IOException {
+    void aStarterCompilesWithTheTypesOfAnImportedModule() throws Exception {
         String starter =
                 starterOf("import module java.base; public class Calc { public List<Long> all() { return null; } }");
 

@@ -65,11 +65,11 @@ public final class CompileErrorPruner {
      * @param names such as {@code bank.AccountTest#overdraws}
      * @param unknown makes the error for a name that the source lacks
      */
-    public static String without(String text, List<String> names, Function<String, UsageError> unknown) {
+    public static String without(String file, String text, List<String> names, Function<String, UsageError> unknown) {
         if (names.isEmpty()) {
             return text;
         }
-        SourceMembers members = new SourceMembers(text);
+        SourceMembers members = new SourceMembers(file, text);
         for (String name : names) {
             if (members.named(name).isEmpty()) {
                 throw unknown.apply(name);
@@ -193,7 +193,9 @@ public final class CompileErrorPruner {
     }
 
     void removeFile(SourceText file, int line, Verdict cause, String reason) {
-        SourceOutline.of(files.remove(file.fileName())).qualifiedTypes().forEach(type -> removed.put(type, reason));
+        SourceOutline.of(file.fileName(), files.remove(file.fileName()))
+                .qualifiedTypes()
+                .forEach(type -> removed.put(type, reason));
         recordLeftOut(new SourceMembers(file).testsIn(WHOLE_FILE), file, line, cause, reason);
     }
 

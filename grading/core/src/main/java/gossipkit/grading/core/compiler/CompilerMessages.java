@@ -35,7 +35,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
     private static final int CAUSES_SHOWN = 3;
 
     private final String available;
-    private final JavaRelease release;
+    private final Lab lab;
     private final List<SourceError> errors = new ArrayList<>();
     private final List<Located> located = new ArrayList<>();
 
@@ -45,7 +45,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
     /** @param available what sources can import, in words */
     public CompilerMessages(String available, Lab lab) {
         this.available = available;
-        this.release = lab.java();
+        this.lab = lab;
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(at(diagnostic, sentence(diagnostic) + excerpt(diagnostic)));
             String message = diagnostic.getMessage(Locale.ENGLISH);
-            Optional<String> newerJava = NewerJavaErrors.causeOf(message, lineOf(diagnostic), release);
+            Optional<String> newerJava = NewerJavaErrors.causeOf(message, lineOf(diagnostic), lab);
             if (diagnostic.getSource() instanceof SourceText source) {
                 String text = newerJava.orElse(sentence(diagnostic));
                 located.add(new Located(
@@ -79,7 +79,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
     void blame(JavaRelease newer) {
         causes.clear();
         addCause("the submission needs a newer Java: it compiles for Java " + newer.number()
-                + ", but the kit compiles Java " + release.number());
+                + ", but the kit compiles Java " + lab.java().number());
     }
 
     private Optional<String> missingPackage(String message) {

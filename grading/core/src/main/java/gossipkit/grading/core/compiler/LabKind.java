@@ -64,7 +64,7 @@ public interface LabKind {
     }
 
     /** Whether a source declares a given type with other code. */
-    default boolean changesGiven(String source) {
+    default boolean changesGiven(String file, String source) {
         return false;
     }
 

@@ -2,6 +2,7 @@ package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.lab.Lab;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -33,9 +34,11 @@ final class NewerJavaErrors {
      * @param message as javac writes it in English
      * @param line the line of source with the error
      */
-    static Optional<String> causeOf(String message, String line, JavaRelease labRelease) {
+    static Optional<String> causeOf(String message, String line, Lab lab) {
+        JavaRelease labRelease = lab.java();
         // javac takes one closing brace too many for a compact source file.
-        if (message.matches("(?s)(implicitly declared classes|compact source).*")) {
+        if (message.matches("(?s)(implicitly declared classes|compact source).*")
+                && !lab.project().outline().hasCompactMain()) {
             return Optional.of("this file has a method or field outside any class: check the braces");
         }
         Matcher missing = MISSING_SYMBOL.matcher(message);

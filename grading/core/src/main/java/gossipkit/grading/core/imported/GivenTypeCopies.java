@@ -18,15 +18,16 @@ final class GivenTypeCopies {
 
     GivenTypeCopies(Lab lab) {
         relocation = PackageRelocation.of(lab);
-        for (String text : lab.project().given().values()) {
-            SourceOutline.of(text).qualifiedTypes().forEach(type -> given.put(type, text));
-        }
+        lab.project()
+                .given()
+                .forEach((file, text) ->
+                        SourceOutline.of(file, text).qualifiedTypes().forEach(type -> given.put(type, text)));
     }
 
     /** The simple names of the given types that the source declares with changed code. */
-    List<String> changedIn(String source) {
+    List<String> changedIn(String file, String source) {
         String text = relocation.move(source);
-        return SourceOutline.of(text).qualifiedTypes().stream()
+        return SourceOutline.of(file, text).qualifiedTypes().stream()
                 .filter(type -> given.containsKey(type) && !code(text, type).equals(code(given.get(type), type)))
                 .map(ClassFiles::simpleName)
                 .toList();
@@ -35,6 +36,9 @@ final class GivenTypeCopies {
     /** The tokens of a top-level type, from its name to its last brace. */
     private static List<String> code(String text, String type) {
         List<String> tokens = JavaLexer.tokens(text);
+        if (SourceOutline.of(text).isCompact()) {
+            return tokens;
+        }
         int start = IntStream.range(0, tokens.size())
                 .filter(i -> tokens.get(i).equals(ClassFiles.simpleName(type)) && JavaLexer.declaresType(tokens, i))
                 .findFirst()
@@ -51,8 +55,8 @@ final class GivenTypeCopies {
     }
 
     /** Removes the given types from a source that is already in the project's packages. */
-    String removeFrom(String text) {
-        List<String> types = SourceOutline.of(text).qualifiedTypes();
+    String removeFrom(String file, String text) {
+        List<String> types = SourceOutline.of(file, text).qualifiedTypes();
         List<String> copies = types.stream().filter(given::containsKey).toList();
         if (copies.isEmpty()) {
             return text;

@@ -74,8 +74,8 @@ record ImportedKind(Lab lab, PackageRelocation relocation) implements LabKind {
     }
 
     @Override
-    public boolean changesGiven(String source) {
-        return !new GivenTypeCopies(lab).changedIn(source).isEmpty();
+    public boolean changesGiven(String file, String source) {
+        return !new GivenTypeCopies(lab).changedIn(file, source).isEmpty();
     }
 
     @Override

@@ -61,13 +61,17 @@ public final class PackageRelocation {
     /** Whether the file would be moved. */
     boolean covers(SourceOutline file) {
         if (file.packageName().isEmpty()) {
-            return Collections.disjoint(file.types(), project.types());
+            // A compact source file cannot have a package.
+            return !file.isCompact() && Collections.disjoint(file.types(), project.types());
         }
         return oldPackages.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
     }
 
     /** The full names that the types of a file have after the move. */
     List<String> typesOf(SourceOutline file) {
+        if (file.isCompact() && project.types().stream().anyMatch(file::declares)) {
+            return project.types().stream().filter(file::declares).toList();
+        }
         String target = covers(file) ? targetOf(file) : file.packageName();
         return file.types().stream()
                 .map(type -> ClassFiles.qualified(target, type))

@@ -29,7 +29,7 @@ public final class PrivateTextFilter {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (SolutionMarkers.Region region : SolutionMarkers.in(path, source)) {
-            if (hasVisibleCode(region, source, hiddenMembers)) {
+            if (hasVisibleCode(region, new SourceMembers(path, source), hiddenMembers)) {
                 continue;
             }
             text.append(source, copied, region.start())
@@ -41,14 +41,13 @@ public final class PrivateTextFilter {
         return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
     }
 
-    private static boolean hasVisibleCode(SolutionMarkers.Region region, String source, List<String> hiddenMembers) {
-        return new SourceMembers(source)
-                .tokens().entrySet().stream()
-                        .filter(member -> hiddenMembers.stream()
-                                .noneMatch(
-                                        name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
-                        .flatMap(member -> member.getValue().stream())
-                        .anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
+    private static boolean hasVisibleCode(
+            SolutionMarkers.Region region, SourceMembers source, List<String> hiddenMembers) {
+        return source.tokens().entrySet().stream()
+                .filter(member -> hiddenMembers.stream()
+                        .noneMatch(name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
+                .flatMap(member -> member.getValue().stream())
+                .anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
     }
 
     /** The solution's source with the starter's comments and layout if their code matches, or else without comments. */

@@ -64,8 +64,8 @@ final class ProjectCompiler {
                 boolean canRetry = isLearnersError ? imports.removeFrom(own, latest) : pruner.cut(latest.located());
                 if (!canRetry) {
                     imports.correct(messages, latest);
-                    sources.files().values().stream()
-                            .flatMap(text -> copies.changedIn(text).stream())
+                    sources.files().entrySet().stream()
+                            .flatMap(file -> copies.changedIn(file.getKey(), file.getValue()).stream())
                             .forEach(
                                     type -> messages.addCause(
                                             "you have changed " + type
@@ -118,11 +118,17 @@ final class ProjectCompiler {
 
     private SortedMap<String, String> ownFiles() throws Ungradable {
         SortedMap<String, String> files = PackageRelocation.intoLab(lab, sources.files());
-        files.replaceAll((name, text) -> copies.removeFrom(text));
+        files.replaceAll(copies::removeFrom);
         String file = lab.exercise().file();
         SourceOutline main = SourceOutline.of(files.getOrDefault(file, ""));
         String expected = lab.project().outline().mainPackage();
-        if (!main.types().isEmpty() && !main.packageName().equals(expected)) {
+        if (main.isCompact() && !expected.isEmpty()) {
+            throw new Ungradable(
+                    Verdict.NOT_FOUND,
+                    sources.name(),
+                    file + " has its main method outside any class: declare the class "
+                            + lab.exercise().className() + " in package " + expected);
+        } else if (!main.types().isEmpty() && !main.packageName().equals(expected)) {
             String advice =
                     expected.isEmpty() ? "but the tests are in none: delete the package line" : "not " + expected;
             throw new Ungradable(

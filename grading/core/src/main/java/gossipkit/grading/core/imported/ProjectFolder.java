@@ -129,12 +129,13 @@ public final class ProjectFolder {
     /** The text of a given file or a visible test, without its hidden Java members and private comments. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
-        List<String> types = SourceOutline.of(text).qualifiedTypes();
+        List<String> types = SourceOutline.of(path, text).qualifiedTypes();
         List<String> hidden = imported.texts("hidden").stream()
                 .filter(member -> types.stream().anyMatch(type -> isMemberOf(member, type)))
                 .toList();
         boolean isWhole = hidden.isEmpty() && published().contains(path);
         String visible = CompileErrorPruner.without(
+                path,
                 isWhole ? text : PrivateTextFilter.withoutMarkedComments(path, text, hidden),
                 hidden,
                 this::noSuchMember);
@@ -227,7 +228,7 @@ public final class ProjectFolder {
 
     /** The name that the source search would give this file in a submission. */
     private String nameOf(String path, String text, ProjectOutline project) {
-        SourceOutline file = SourceOutline.of(text);
+        SourceOutline file = SourceOutline.of(path, text);
         return file.qualifiedTypes().contains(project.mainClass())
                 ? ClassFiles.simpleName(project.mainClass()) + ".java"
                 : file.folderFrom(project.mainPackage())
@@ -243,8 +244,10 @@ public final class ProjectFolder {
                 .filter(type -> ClassFiles.simpleName(type).equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.wrong("must be declared in one of the files under learner"));
+        boolean hasCompactMain = outlines(FileRole.LEARNER).anyMatch(file -> file.isCompact() && file.declares(main));
         return new ProjectOutline(
                 main,
+                hasCompactMain,
                 learnerTypes.stream()
                         .filter(type ->
                                 isTestsOnly() || type.equals(main) || words.contains(ClassFiles.simpleName(type)))
@@ -256,9 +259,11 @@ public final class ProjectFolder {
     }
 
     private List<String> types(FileRole... wanted) {
-        return texts(wanted).values().stream()
-                .flatMap(text -> SourceOutline.of(text).qualifiedTypes().stream())
-                .toList();
+        return outlines(wanted).flatMap(file -> file.qualifiedTypes().stream()).toList();
+    }
+
+    private Stream<SourceOutline> outlines(FileRole... wanted) {
+        return texts(wanted).entrySet().stream().map(file -> SourceOutline.of(file.getKey(), file.getValue()));
     }
 
     /** The texts of the Java files that have one of the roles, by their paths. */

@@ -92,7 +92,7 @@ public final class ProjectSources implements BundledLab {
     }
 
     private void registerTypes(Path file, String text) {
-        for (String type : SourceOutline.of(text).qualifiedTypes()) {
+        for (String type : SourceOutline.of(file.getFileName().toString(), text).qualifiedTypes()) {
             Path other = fileByType.computeIfAbsent(type, first -> file);
             if (!other.equals(file)) {
                 throw new UsageError(file + " declares " + type + ", and so does " + other

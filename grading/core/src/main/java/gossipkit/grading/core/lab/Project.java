@@ -54,7 +54,7 @@ public final class Project {
 
     private static Project empty() {
         Project empty = new Project("", ProjectJar.of(Map.of(Folder.INDEX.path(false) + TEST_LIBRARIES, new byte[0])));
-        empty.outline = new ProjectOutline("", List.of(), List.of(), List.of(), false, false);
+        empty.outline = new ProjectOutline("", false, List.of(), List.of(), List.of(), false, false);
         return empty;
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
  * The types of an imported lab that a submission must fit. All names are full names of top-level types.
  *
  * @param mainClass the class by which a submission is found
+ * @param hasCompactMain whether the reference has that class in a compact source file
  * @param required the types that learners write, as far as tests or given files name them
  * @param given the types that learners get
  * @param otherPackages packages from which a submission is moved into those of the project
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  */
 public record ProjectOutline(
         String mainClass,
+        boolean hasCompactMain,
         List<String> required,
         List<String> given,
         List<String> otherPackages,

@@ -84,8 +84,8 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
         Project project = wanted.lab().project();
         Set<String> types = new HashSet<>(project.outline().given());
         project.tests(false)
-                .values()
-                .forEach(text -> types.addAll(SourceOutline.of(text).qualifiedTypes()));
+                .forEach((file, text) ->
+                        types.addAll(SourceOutline.of(file, text).qualifiedTypes()));
         return types;
     }
 

@@ -28,7 +28,7 @@ record SourceFile(String path, SourceTree tree, int depth, SourceOutline outline
     }
 
     boolean declares(String type) {
-        return outline.types().contains(type);
+        return outline.declares(type);
     }
 
     String codeHash() {

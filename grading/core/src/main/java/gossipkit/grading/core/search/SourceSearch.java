@@ -187,7 +187,7 @@ final class SourceSearch {
         for (SourceFile file : inventory.sources()) {
             if (kind.isGiven(file.outline()) && !files.containsKey(used.nameOf(file))) {
                 String text = file.text();
-                if (kind.changesGiven(text)) {
+                if (kind.changesGiven(file.name(), text)) {
                     files.put(used.nameOf(file), text);
                     remarks.add(Harmless.line(file.path(), Harmless.CHARS_MAX)
                             + " differs from the given file, which the grader used instead");
@@ -219,10 +219,21 @@ final class SourceSearch {
         if (files.isEmpty() && all.size() == 1 && all.get(0).outline().types().isEmpty()) {
             files = all;
         }
+        if (files.isEmpty() && wanted.lab().project().outline().hasCompactMain()) {
+            files = compactFilesOfNoOtherClass(wanted.lab());
+        }
         if (files.isEmpty()) {
             throw inventory.problems().values().stream().findFirst().orElseGet(() -> notFound(wanted));
         }
         return rank(written(wanted, files), wanted);
+    }
+
+    /** The code of a compact source file does not name its class, so it may have been saved under any name. */
+    private List<SourceFile> compactFilesOfNoOtherClass(Lab lab) {
+        List<String> known = lab.project().outline().types();
+        return inventory.sources().stream()
+                .filter(file -> file.outline().isCompact() && known.stream().noneMatch(file::declares))
+                .toList();
     }
 
     private CopyChooser written(WantedClass wanted, List<SourceFile> files) throws Ungradable {

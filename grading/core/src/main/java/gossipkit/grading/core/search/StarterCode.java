@@ -80,9 +80,9 @@ public record StarterCode(List<String> hashes) {
     /** Whether each file that counts is one of the starter's. The bonus and copies of given files do not count. */
     public boolean matches(SubjectSources sources) {
         LabKind kind = LabKind.of(sources.lab());
-        return sources.base().files().values().stream()
-                .filter(text -> !kind.isGiven(SourceOutline.of(text)))
-                .allMatch(this::has);
+        return sources.base().files().entrySet().stream()
+                .filter(file -> !kind.isGiven(SourceOutline.of(file.getKey(), file.getValue())))
+                .allMatch(file -> has(file.getValue()));
     }
 
     boolean has(String source) {

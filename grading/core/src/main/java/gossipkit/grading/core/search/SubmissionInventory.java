@@ -219,7 +219,7 @@ final class SubmissionInventory {
             problems.put(path, new Ungradable(Verdict.NOT_COMPILED, name, path + " " + TextFile.UNMARKED_UTF_16));
             return;
         }
-        SourceOutline outline = outline(bytes);
+        SourceOutline outline = outline(bytes).savedAs(path);
         typeCount += outline.types().size();
         if (typeCount > TYPES_MAX) {
             throw new Ungradable(name, readLimit.tooMuch("more than " + TYPES_MAX + " classes"));

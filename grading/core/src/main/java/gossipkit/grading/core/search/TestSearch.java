@@ -145,7 +145,8 @@ final class TestSearch {
         SortedMap<String, String> all = new TreeMap<>(LabKind.of(lab).moved(texts));
         lab.project().tests(false).forEach((path, text) -> all.put(LAB_PATH + path, text));
         Map<String, List<String>> declared = new TreeMap<>();
-        all.forEach((path, text) -> declared.put(path, SourceOutline.of(text).qualifiedTypes()));
+        all.forEach(
+                (path, text) -> declared.put(path, SourceOutline.of(path, text).qualifiedTypes()));
         declared.put(
                 LAB_PATH,
                 Stream.concat(SubjectPackage.usableByTests(lab).stream(), additionsTo(lab, folders).stream())
@@ -399,10 +400,10 @@ final class TestSearch {
         SortedMap<String, String> given = lab.project().tests(false);
         SortedMap<String, String> all =
                 new TreeMap<>(given.isEmpty() ? texts : LabKind.of(lab).moved(texts));
-        all.forEach((path, text) -> types.add(path, SourceOutline.of(text)));
+        all.forEach((path, text) -> types.add(path, SourceOutline.of(path, text)));
         // The teacher's tests may have helpers and base classes that the learner has not handed in.
         given.forEach((path, text) -> {
-            SourceOutline outline = SourceOutline.of(text);
+            SourceOutline outline = SourceOutline.of(path, text);
             if (outline.qualifiedTypes().stream()
                             .allMatch(type -> types.declaring(type).isEmpty())
                     && all.putIfAbsent(path, text) == null) {

@@ -169,6 +169,14 @@ final class UsedFiles {
     }
 
     String nameOf(SourceFile helper) {
+        if (helper.outline().isCompact()) {
+            // The name of the file is that of its class, so it must be spelled as in the lab.
+            return helpers.lab().project().outline().types().stream()
+                    .filter(helper::declares)
+                    .map(type -> type + ".java")
+                    .findFirst()
+                    .orElse(helper.outline().fileName(helper.name()));
+        }
         return helper.outline().folderFrom(topPackage) + helper.outline().fileName(helper.name());
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  * @param stubs how many times it throws a starter's {@code UnsupportedOperationException("TODO ...")}
  * @param codeHash equal for files that differ only in layout, comments and encoding
  * @param beginsLikeJava whether its first word can begin a Java file
+ * @param isCompact whether it is a compact source file, whose only top-level class has the name of the file
  */
 public record SourceOutline(
         String packageName,
@@ -26,13 +27,20 @@ public record SourceOutline(
         Optional<String> publicType,
         int stubs,
         String codeHash,
-        boolean beginsLikeJava) {
+        boolean beginsLikeJava,
+        boolean isCompact) {
 
     private static final Set<String> FIRST_WORDS = Set.of("package", "import", "public", "final", "class");
 
     /** Names of types and packages become names of files, which systems limit. */
     private static final int NAME_CHARS_MAX = 80;
 
+    /** The outline of the file with that name or path. */
+    public static SourceOutline of(String file, String text) {
+        return of(text).savedAs(file);
+    }
+
+    /** The outline of a text without a name. A compact source file then has no type. */
     public static SourceOutline of(String text) {
         List<String> tokens = JavaLexer.tokens(text.replace("\r\n", "\n"));
         List<String> types = new ArrayList<>();
@@ -51,13 +59,48 @@ public record SourceOutline(
                 isPublic |= depth == 0 && token.equals("public");
             }
         }
+        boolean isCompact = isCompact(tokens);
+        String first = JavaLexer.at(tokens, 0);
         return new SourceOutline(
                 packageIn(tokens),
-                types,
-                publicType,
+                isCompact ? List.of() : types,
+                isCompact ? Optional.empty() : publicType,
                 stubsIn(tokens),
                 new Sha256().add(String.join(" ", tokens)).hex(),
-                FIRST_WORDS.contains(JavaLexer.at(tokens, 0)));
+                FIRST_WORDS.contains(first) || isCompact && JavaLexer.isWord(first),
+                isCompact);
+    }
+
+    /** Whether {@code main} stands outside any class, and not just because a closing brace is too many. */
+    private static boolean isCompact(List<String> tokens) {
+        boolean hasMain = false;
+        int depth = 0;
+        for (int i = 0; i < tokens.size() && depth >= 0; i++) {
+            switch (tokens.get(i)) {
+                case "{" -> depth++;
+                case "}" -> depth--;
+                default ->
+                    hasMain |= depth == 0
+                            && tokens.get(i).equals("main")
+                            && JavaLexer.at(tokens, i - 1).equals("void");
+            }
+        }
+        return hasMain && depth >= 0 && !tokens.contains("package");
+    }
+
+    /** Names the class of a compact source file. An ending such as {@code " (1).java.txt"} is no part of the name. */
+    public SourceOutline savedAs(String file) {
+        if (!isCompact) {
+            return this;
+        }
+        String name = JavaLexer.at(JavaLexer.tokens(file.substring(file.lastIndexOf('/') + 1)), 0);
+        List<String> type = JavaLexer.isWord(name) && name.length() <= NAME_CHARS_MAX ? List.of(name) : List.of();
+        return new SourceOutline(packageName, type, publicType, stubs, codeHash, beginsLikeJava, true);
+    }
+
+    /** Whether it declares a top-level type of that simple name. Many systems ignore the case of a file's name. */
+    public boolean declares(String type) {
+        return isCompact ? types.stream().anyMatch(type::equalsIgnoreCase) : types.contains(type);
     }
 
     public String qualified(String type) {

@@ -24,6 +24,10 @@ public final class TypeIndex<F> {
         this.lab = lab;
     }
 
+    public Lab lab() {
+        return lab;
+    }
+
     public void add(F file, SourceOutline outline) {
         Set.copyOf(outline.qualifiedTypes()).forEach(type -> add(file, type));
     }

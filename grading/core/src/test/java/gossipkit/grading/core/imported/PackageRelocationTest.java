@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PackageRelocationTest {
     private final PackageRelocation relocation = PackageRelocation.ofChecks(
-            "jar", new ProjectOutline("shop.Jar", List.of("shop.Jar"), List.of(), List.of(), false, false));
+            "jar", new ProjectOutline("shop.Jar", false, List.of("shop.Jar"), List.of(), List.of(), false, false));
 
     @Test
     void aPackageLineInACommentIsNotTakenForTheRealOne() {

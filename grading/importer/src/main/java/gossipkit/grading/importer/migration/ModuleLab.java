@@ -80,7 +80,7 @@ final class ModuleLab {
                 .orElseGet(() -> dependsOnFullNames() ? "" : "gossipkit.exercise." + lab);
         String main = ClassFiles.qualified(newPackage, exercise.get("class").text());
         relocation = new PackageRelocation(
-                new ProjectOutline(main, List.of(main), List.of(), List.of(), false, false),
+                new ProjectOutline(main, false, List.of(main), List.of(), List.of(), false, false),
                 Stream.of("%s", "exercise.%s", "solution.%s", "tests.%s", "tests.%s.hidden")
                         .map(name -> "gossipkit." + name.formatted(lab))
                         .filter(name -> !name.equals(newPackage))

@@ -41,8 +41,8 @@ record JavaDeclaration(Tree tree, String owner, int start, String text, String b
     private static final Pattern LOGIC = Pattern.compile(".*(LOOP|_ASSIGNMENT|_EXPRESSION)|IF|SWITCH");
     private static final int CALLS_MIN = 3;
 
-    static List<JavaDeclaration> in(String text) {
-        List<SourceText> sources = List.of(new SourceText("Source.java", text));
+    static List<JavaDeclaration> in(String file, String text) {
+        List<SourceText> sources = List.of(new SourceText(file, text));
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
                 .getTask(Writer.nullWriter(), null, error -> {}, SourceText.PARSE_ONLY, null, sources);
         try {
@@ -64,7 +64,7 @@ record JavaDeclaration(Tree tree, String owner, int start, String text, String b
                 int start = (int) positions.getStartPosition(unit, tree);
                 int bodyStart = body == null ? -1 : (int) positions.getStartPosition(unit, body);
                 int end = (int) positions.getEndPosition(unit, tree);
-                // In a broken source, a class may have no end.
+                // The class of a compact source file has no end, and one in a broken source may have none.
                 end = end <= bodyStart ? text.length() : end;
                 if (0 <= start && start <= bodyStart && bodyStart < end) {
                     String code = text.substring(bodyStart, end - 1).replaceFirst("^\\{", "");

@@ -33,7 +33,7 @@ final class LeakHeuristics {
         sources = files.stream().filter(ImportedLabFile::isJava).toList();
         reference = sources.stream()
                 .filter(file -> file.role() == FileRole.LEARNER)
-                .flatMap(file -> JavaDeclaration.in(file.text()).stream())
+                .flatMap(file -> JavaDeclaration.in(file.name(), file.text()).stream())
                 .toList();
         privateWords = JavaLexer.words(sources.stream()
                 .filter(file -> file.role() != FileRole.LEARNER && file.hasPrivatePart())
@@ -63,7 +63,7 @@ final class LeakHeuristics {
                 return Optional.of(Leak.at(text, region.start(), what));
             }
         }
-        List<JavaDeclaration> parts = path.endsWith(".java") ? JavaDeclaration.in(text) : List.of();
+        List<JavaDeclaration> parts = path.endsWith(".java") ? JavaDeclaration.in(path, text) : List.of();
         boolean hasSeveral = parts.stream().filter(JavaDeclaration::isTopLevel).count() > 1;
         return parts.stream()
                 .filter(type -> type.isTopLevel() && !isOfReference(type.name()))

@@ -48,8 +48,8 @@ final class LeakSearch {
         heuristics = new LeakHeuristics(files);
         files.stream()
                 .filter(file -> file.isJava() && file.hasPrivatePart())
-                .forEach(file ->
-                        privateTypes.addAll(SourceOutline.of(file.text()).qualifiedTypes()));
+                .forEach(file -> privateTypes.addAll(
+                        SourceOutline.of(file.name(), file.text()).qualifiedTypes()));
         privateDataFiles = files.stream()
                 .filter(file -> file.role() == FileRole.PRIVATE && !file.isJava())
                 .filter(file -> file.text().strip().length() >= DATA_CHARS_MIN)
@@ -170,7 +170,7 @@ final class LeakSearch {
         } else if (FilenameUtils.getName(path).contains(".java")) {
             String text = ImportedLabFile.textOf(content);
             if (files.stream().noneMatch(file -> file.isJava() && file.visible().equals(text))) {
-                declared = SourceOutline.of(text).qualifiedTypes();
+                declared = SourceOutline.of(path, text).qualifiedTypes();
             }
         }
         return declared.stream()

@@ -47,7 +47,7 @@ final class PrivateCodeSearch {
                 given.add(file.visible());
             }
             if (file.isJava() && file.place() == ImportedLabFile.Place.STARTER) {
-                starter.addAll(JavaDeclaration.in(file.text()));
+                starter.addAll(JavaDeclaration.in(file.name(), file.text()));
             } else if (file.isJava() && file.role() == FileRole.TESTS) {
                 visibleTests.add(CodePassage.read(file.visible()));
             }
@@ -61,7 +61,7 @@ final class PrivateCodeSearch {
     }
 
     private List<String> starterClassesOf(ImportedLabFile file) {
-        List<String> types = SourceOutline.of(file.text()).types();
+        List<String> types = SourceOutline.of(file.name(), file.text()).types();
         return starter.stream()
                 .filter(type -> type.isTopLevel() && types.contains(type.name()))
                 .map(JavaDeclaration::text)
@@ -70,7 +70,7 @@ final class PrivateCodeSearch {
 
     /** Adds the file's private tests, methods and marked regions to the search, unless learners have them anyway. */
     private void addPrivateCodeOf(ImportedLabFile file) {
-        List<JavaDeclaration> parts = JavaDeclaration.in(file.text());
+        List<JavaDeclaration> parts = JavaDeclaration.in(file.name(), file.text());
         List<CodePassage.Reading> publicCode = new ArrayList<>(published);
         publicCode.add(CodePassage.read(file.visible()));
         boolean isOfTests = file.role() != FileRole.LEARNER
@@ -151,7 +151,7 @@ final class PrivateCodeSearch {
     Optional<Leak> in(String path, String text) {
         List<CodePassage.Reading> readings = CodePassage.readings(text);
         return findCopy(soughtEverywhere, readings)
-                .or(() -> path.endsWith(".java") ? findEditedCopy(text) : findCopy(soughtOutsideJava, readings));
+                .or(() -> path.endsWith(".java") ? findEditedCopy(path, text) : findCopy(soughtOutsideJava, readings));
     }
 
     private static Optional<Leak> findCopy(Map<CodePassage, String> sought, List<CodePassage.Reading> readings) {
@@ -160,8 +160,9 @@ final class PrivateCodeSearch {
                 .findFirst();
     }
 
-    private Optional<Leak> findEditedCopy(String text) {
-        for (JavaDeclaration part : soughtEdited.isEmpty() ? List.<JavaDeclaration>of() : JavaDeclaration.in(text)) {
+    private Optional<Leak> findEditedCopy(String path, String text) {
+        for (JavaDeclaration part :
+                soughtEdited.isEmpty() ? List.<JavaDeclaration>of() : JavaDeclaration.in(path, text)) {
             Prints prints = fingerprinting.of(List.of(part.body()));
             for (Map.Entry<Prints, String> one : soughtEdited.entrySet()) {
                 if (part.isMethod() && one.getKey().percentOfBoth(prints) >= SIMILARITY_PERCENT_MIN) {
