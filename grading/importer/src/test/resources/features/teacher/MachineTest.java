@@ -16,7 +16,7 @@ class MachineTest {
     static boolean yes() { return true; }
 
     @Test @org.junit.jupiter.api.condition.EnabledIf("yes") void condition() { check(1); }
-    @Test @org.junit.jupiter.api.condition.EnabledForJreRange(minVersion = 17) void jre() { check(2); }
+    @Test @org.junit.jupiter.api.condition.EnabledForJreRange(minVersion = 21) void jre() { check(2); }
     @Test @org.junit.jupiter.api.condition.DisabledOnOs(org.junit.jupiter.api.condition.OS.AIX) void os() { check(3); }
     @Test @org.junit.jupiter.api.condition.EnabledOnOs(org.junit.jupiter.api.condition.OS.AIX) void otheros() { check(3); }
     @Test @org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable(named = "POST_OFFICE", matches = "open") void variable() { check(3); }

@@ -26,7 +26,7 @@ final class LabCompiler {
     /** The libraries of {@code tests/pom.xml}: a check that compiles here must compile with Maven too. */
     static final Pattern LIBRARY_OF_CHECKS = Pattern.compile(
             "(jqwik-api|assertj-core|byte-buddy|junit-jupiter(-api|-params)?|opentest4j|junit-platform-commons"
-                    + "|apiguardian-api|asm(-analysis|-commons|-tree)?)-\\d.*");
+                    + "|apiguardian-api|jspecify|asm(-analysis|-commons|-tree)?)-\\d.*");
 
     private final ModuleSources apiTypes;
     private final ModuleSources checks;

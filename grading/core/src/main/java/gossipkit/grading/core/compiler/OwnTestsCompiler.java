@@ -33,7 +33,7 @@ import javax.tools.ToolProvider;
  */
 public final class OwnTestsCompiler {
 
-    private static final String AVAILABLE = "the JDK, JUnit 5, jqwik, AssertJ and the kit's types";
+    private static final String AVAILABLE = "the JDK, JUnit 6, jqwik, AssertJ and the kit's types";
 
     /** What tests of any lab may use of the kit, beside the lab's vocabulary. */
     private static final List<String> SHARED = List.of(Address.class.getPackageName(), Cluster.class.getPackageName());

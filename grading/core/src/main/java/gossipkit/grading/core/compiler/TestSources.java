@@ -52,7 +52,7 @@ final class TestSources {
                 .filter(SubjectPackage.classesOf(sources.lab())::contains)
                 .findFirst();
         if (junit4.find() && !TestLibrary.ofLearners(List.of(sources.lab())).contains(TestLibrary.JUNIT_4)) {
-            String reason = "this is JUnit 4, but the kit runs JUnit 5. Import org.junit.jupiter.api.Test and"
+            String reason = "this is JUnit 4, but the kit runs JUnit 6. Import org.junit.jupiter.api.Test and"
                     + " org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before.";
             pruner.removeFile(
                     file, 1 + new Span(0, junit4.start()).lineEndsIn(text).length(), Verdict.NOT_COMPILED, reason);

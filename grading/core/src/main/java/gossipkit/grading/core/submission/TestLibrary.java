@@ -15,7 +15,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The libraries that tests are written with. Their classes are named in strings, as a grader may lack some. */
 public enum TestLibrary {
-    /** JUnit 5 and jqwik, which every process with tests gets: the empty pattern matches any code. */
+    /** JUnit Jupiter and jqwik, which every process with tests gets: the empty pattern matches any code. */
     PLATFORM(
             List.of(""),
             "org.junit.jupiter.api.Test",

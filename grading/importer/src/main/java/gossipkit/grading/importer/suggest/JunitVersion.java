@@ -9,7 +9,7 @@ import java.util.Comparator;
 enum JunitVersion {
     THREE("junit-vintage", "junit.framework.TestCase", ""),
     FOUR("junit-vintage", "org.junit.Test", "org.junit.Assert"),
-    FIVE("junit-jupiter", "org.junit.jupiter.api.Test", "org.junit.jupiter.api.Assertions");
+    JUPITER("junit-jupiter", "org.junit.jupiter.api.Test", "org.junit.jupiter.api.Assertions");
 
     final String engine;
     /** The annotation or the superclass that makes a method a test. */
@@ -28,12 +28,12 @@ enum JunitVersion {
         return checks.checks().stream()
                 .max(Comparator.comparing((CheckInfo check) -> !check.hidden()).thenComparing(JunitVersion::ofCheck))
                 .map(JunitVersion::ofCheck)
-                .orElse(FIVE);
+                .orElse(JUPITER);
     }
 
     private static JunitVersion ofCheck(CheckInfo check) {
         if (!check.testName().engine().equals(FOUR.engine)) {
-            return FIVE;
+            return JUPITER;
         }
         return MemberLookup.supertypes(check.type())
                         .anyMatch(type -> type.getName().equals(THREE.marker))

@@ -35,7 +35,7 @@ record ResultAssertions(
         } else if (expected.isExact()) {
             add(
                     "assertEquals",
-                    actualIsPrimitive || conventions.junit() == JunitVersion.FIVE
+                    actualIsPrimitive || conventions.junit() == JunitVersion.JUPITER
                             ? sourceOf(expected)
                             : expressions.boxed(withoutCollectionTypes(expected)),
                     actual);

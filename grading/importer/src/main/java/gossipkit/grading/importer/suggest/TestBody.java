@@ -92,7 +92,7 @@ final class TestBody {
         String type = expressions.typeOf(statement.result());
         String call = expressions.of(statement.call());
         // JUnit 4 has assertThrows only from 4.13.
-        if (conventions.junit() == JunitVersion.FIVE
+        if (conventions.junit() == JunitVersion.JUPITER
                 || conventions.junit() == JunitVersion.FOUR
                         && conventions.words().contains("assertThrows")) {
             lines.add(imports.assertion("assertThrows", type + ".class", "() -> " + call));
@@ -120,7 +120,7 @@ final class TestBody {
                     !call.text().endsWith(";")); // the descriptor of an object result ends with ";"
         } else if (prints || !call.equals(last.call())) {
             lines.add(expressions.of(call) + ";");
-        } else if (conventions.junit() == JunitVersion.FIVE) {
+        } else if (conventions.junit() == JunitVersion.JUPITER) {
             lines.add(imports.assertion("assertDoesNotThrow", "() -> " + expressions.of(call)));
         } else {
             lines.add(expressions.of(call) + "; // must not throw");

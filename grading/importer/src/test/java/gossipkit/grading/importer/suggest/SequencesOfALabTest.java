@@ -89,7 +89,7 @@ class SequencesOfALabTest {
     @Test
     void repeatedCallsBecomeALoopAndADoubleGetsATolerance() {
         assertThat(body(
-                        JunitVersion.FIVE,
+                        JunitVersion.JUPITER,
                         sequence(LiteralTerms.of(0.1 + 0.2), add(6), add(6), add(6), add(6), add(6), TOTAL)))
                 .containsExactly(
                         "Till till = new Till();",
@@ -104,7 +104,7 @@ class SequencesOfALabTest {
     void anExceptionIsExpectedInAWayThatTheLabsJunitHas() {
         Sequence refused = sequence(Term.of(Kind.THROWN, "java.lang.IllegalStateException"), add(4712));
 
-        assertThat(body(JunitVersion.FIVE, refused))
+        assertThat(body(JunitVersion.JUPITER, refused))
                 .endsWith("assertThrows(IllegalStateException.class, () -> till.add(4712));");
         assertThat(String.join("\n", body(JunitVersion.FOUR, refused)))
                 .containsSubsequence("try {", "till.add(4712);", "fail(", "catch (IllegalStateException");
@@ -120,7 +120,7 @@ class SequencesOfALabTest {
                 .map(one -> new FuzzedInput(one, Set.of(), InputNovelty.Distance.EDGE, 1, new BitSet()))
                 .toList();
 
-        TestFiles files = new TestFiles(tests, lab, tasks, types, conventions(JunitVersion.FIVE));
+        TestFiles files = new TestFiles(tests, lab, tasks, types, conventions(JunitVersion.JUPITER));
         files.disable(tests.get(0), "most disagree");
 
         assertThat(files.taskByPath().values()).containsExactly("add-up", "empty");
@@ -133,7 +133,7 @@ class SequencesOfALabTest {
 
     private static List<Sequence> varied(long seed) {
         Sequence recorded = sequence(Term.ANY, add(5), TOTAL);
-        RecordedCalls examples = new RecordedCalls(List.of(recorded), types, conventions(JunitVersion.FIVE));
+        RecordedCalls examples = new RecordedCalls(List.of(recorded), types, conventions(JunitVersion.JUPITER));
         RandomChoices dice = new RandomChoices(seed);
         ValueVariation values = new ValueVariation(dice, new ArgumentDomains(examples, constants), constants, types);
         SequenceVariation variation = new SequenceVariation(dice, values, examples);

@@ -75,7 +75,7 @@ class WrongTestsTest {
                 .extracting(OwnTestResult::name)
                 .containsExactly("T.correct", "T.table");
         assertThat(OwnTestsText.of(report, Paint.PLAIN))
-                .contains("at T.java:6: row \"[1] 3, 9\": expected: <9> but was: <3>")
+                .contains("at T.java:6: row \"[1] \"3\", \"9\"\": expected: <9> but was: <3>")
                 .contains("contradicted by T.wrong", "This test keeps its kills.", "T.java has no package line")
                 .doesNotContain("Write tests with other calls");
         assertThat(new TestsClassReport.Row("ada", "ada", report).losses()).isEmpty();

@@ -153,7 +153,10 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
                 && pending.keySet().stream().anyMatch(id::hasPrefix);
     }
 
-    /** JUnit 5 cannot cancel a run, and it swallows all that a listener throws, except for this error. */
+    /**
+     * JUnit swallows all that a listener throws, except for this error. Its {@code CancellationToken} would not do: jqwik
+     * ignores that, and Jupiter still makes the arguments of all remaining rows.
+     */
     private void leaveIfCancelled() {
         if (cancelled) {
             throw new OutOfMemoryError("the run is cancelled");
