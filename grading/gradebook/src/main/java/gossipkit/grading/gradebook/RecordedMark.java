@@ -7,6 +7,7 @@ import gossipkit.grading.gradebook.ScoreInputs.Input;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.report.marking.Mark;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One learner's result in one batch run, as {@link MarkRecord} stores it for comparison with the next run.
@@ -24,6 +25,14 @@ public record RecordedMark(
         String remark,
         @JsonSetter(contentNulls = Nulls.FAIL) Map<MarkFactor, String> factors,
         @JsonSetter(contentNulls = Nulls.FAIL) Map<Input, String> inputs) {
+
+    /** The releases before 3.0.0 all ran JUnit 5, and did not record it. */
+    public RecordedMark {
+        if (inputs.getOrDefault(Input.KIT, "").matches("[12]\\..*")) {
+            inputs = new TreeMap<>(inputs);
+            inputs.putIfAbsent(Input.JUNIT, "5");
+        }
+    }
 
     static RecordedMark of(
             Roster roster, LearnerResult result, Map<MarkFactor, String> factors, Map<Input, String> inputs) {

@@ -2,6 +2,7 @@ package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
@@ -22,7 +23,9 @@ public final class ScoreInputs {
         COURSE("the course's settings"),
         SEED("the seed"),
         ISOLATION("--isolation"),
-        KIT("the kit's version");
+        KIT("the kit's version"),
+        /** Only for a course's checks and a learner's tests: the kit's own checks do not depend on it. */
+        JUNIT("JUnit's version");
 
         final String words;
 
@@ -50,6 +53,9 @@ public final class ScoreInputs {
         shared.put(Input.SEED, seed.toString());
         shared.put(Input.ISOLATION, isolation);
         shared.put(Input.KIT, KitVersion.text());
+        if (ActiveCourse.sourceHash(lab.id(), true).isPresent()) {
+            shared.put(Input.JUNIT, KitVersion.ofJunit());
+        }
     }
 
     public void add(String submission, Input input, String hash) {

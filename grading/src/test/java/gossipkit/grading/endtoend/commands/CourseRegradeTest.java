@@ -136,6 +136,37 @@ class CourseRegradeTest {
         assertThat(refused.waitFor()).isEqualTo(2);
     }
 
+    @Test
+    void aLabThatWasGradedWithJunit5StopsAtItsCountOfRowsAndThenNamesJunit() throws Exception {
+        importTwice();
+        write("class/ada/Doubler.java", "public class Doubler { public int of(int n) { return 6; } }");
+        String batch = "batch class --lab twice --unsafe --jobs 1";
+        kit(batch);
+        edit("class-grades/marks.json", ",\\s+\"JUNIT\": \"[^\"]+\"", "");
+        edit("class-grades/marks.json", "\"KIT\": \"[^\"]+", "\"KIT\": \"2.0.0");
+        // JUnit 5 ran only the first row of this test.
+        write("course/labs/twice/project/TwiceTest.java", """
+                class TwiceTest {
+                    @org.junit.jupiter.params.ParameterizedTest @org.junit.jupiter.params.provider.CsvSource("3\\n4")
+                    void doubles(int n) { assert new Doubler().of(n) == 2 * n; }
+                }
+                """);
+        edit("course/labs/twice/lab.yaml", "( +)weights:", "$1byRow: {doubles: 1}\n$0");
+
+        Process refused = start(batch);
+        assertThat(refused.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("2 ran, but byRow in lab.yaml expects 1", "Tests for JUnit 5", "correct it under byRow");
+        assertThat(refused.waitFor()).isEqualTo(2);
+
+        edit("course/labs/twice/lab.yaml", "doubles: 1}", "doubles: 2}");
+        assertThat(kit(batch)).containsPattern("ada: 100.0 passed -> 50.0 .* JUnit's version changed");
+    }
+
+    private void edit(String path, String regex, String replacement) throws IOException {
+        write(path, Files.readString(folder.resolve(path)).replaceFirst(regex, replacement));
+    }
+
     private void importTwice() throws Exception {
         write("twice/Doubler.java", "public class Doubler {\npublic int of(int n) {\nreturn 2 * n;\n}\n}\n");
         write("twice/TwiceTest.java", """

@@ -16,6 +16,15 @@ public final class KitVersion {
      * @throws GraderFault if it cannot be read: the kit is not built as it should be
      */
     public static String text() {
-        return Resource.properties(Resource.text(KitVersion.class, RESOURCE)).getProperty("version");
+        return property("version");
+    }
+
+    /** The version of the JUnit with which the kit runs all tests. */
+    public static String ofJunit() {
+        return property("junit");
+    }
+
+    private static String property(String key) {
+        return Resource.properties(Resource.text(KitVersion.class, RESOURCE)).getProperty(key);
     }
 }

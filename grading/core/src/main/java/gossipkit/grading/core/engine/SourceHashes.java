@@ -50,6 +50,8 @@ public final class SourceHashes {
     private static final Pattern HIDDEN = Pattern.compile("gossipkit/tests/[a-z]+/hidden/.*");
     /** The version is hashed because jqwik chooses the inputs of the checks. */
     private static final Pattern JQWIK_VERSION = Pattern.compile("<jqwik\\.version>[^<]*");
+    /** JUnit counts as a part of the grader: it decides what the rows and the order of a teacher's tests are. */
+    private static final Pattern JUNIT_VERSION = Pattern.compile("<junit\\.version>[^<]*");
 
     /** The key for the files that lie in no package of a lab. */
     private static final String SHARED = "";
@@ -159,10 +161,12 @@ public final class SourceHashes {
             }
             Path pom = root.resolve("pom.xml");
             if (Files.exists(pom)) {
-                JQWIK_VERSION
-                        .matcher(TextFile.read(pom))
-                        .results()
-                        .forEach(version -> files.put("jqwik", version.group().getBytes(StandardCharsets.UTF_8)));
+                String text = TextFile.read(pom);
+                Map.of("jqwik", JQWIK_VERSION, "grading/junit", JUNIT_VERSION)
+                        .forEach((key, pattern) -> pattern.matcher(text)
+                                .results()
+                                .forEach(version ->
+                                        files.put(key, version.group().getBytes(StandardCharsets.UTF_8))));
             }
         } catch (IOException e) {
             throw new GraderFault("the kit's sources in " + root + " cannot be read: " + e.getMessage(), e);

@@ -42,6 +42,18 @@ class FingerprintTest {
         write(CHECKS + "simulation/Settings.java", "package gossipkit.tests.simulation; class Settings { Unit unit; }");
     }
 
+    @Test
+    void anotherJunitChangesTheGraderButNotTheChecks() {
+        write("pom.xml", "<junit.version>6.1.3</junit.version>");
+        Map<String, String> before = SourceHashes.of(root);
+
+        write("pom.xml", "<junit.version>6.2.0</junit.version>");
+
+        assertThat(SourceHashes.of(root))
+                .doesNotContainEntry("tides", before.get("tides"))
+                .containsEntry("tides.checks", before.get("tides.checks"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         CHECKS + "tides/Ebb.java, tides tides.checks tides.shown",

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
@@ -85,6 +86,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         inspect(submission, sources);
         gradebook.inputs().add(submission.name(), Input.TESTS, GradeKey.hash(sources));
         gradebook.inputs().add(submission.name(), Input.MUTANTS, grader.hash());
+        gradebook.inputs().add(submission.name(), Input.JUNIT, KitVersion.ofJunit());
     }
 
     @Override

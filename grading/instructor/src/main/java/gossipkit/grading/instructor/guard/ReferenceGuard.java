@@ -143,17 +143,30 @@ public final class ReferenceGuard {
                 + remedy(losses);
     }
 
+    /** How a test can fail although nobody has edited it. */
+    private String hintsOn(List<CheckInfo> failed) {
+        StringBuilder hints = new StringBuilder();
+        if (failed.stream().anyMatch(check -> check.testName().engine().equals("junit-jupiter"))) {
+            hints.append("If a test passes with JUnit 5, see \"Tests for JUnit 5\" in grading/docs/IMPORTING.md.\n");
+        }
+        if (failed.stream().anyMatch(check -> lab.weights().rows(check.id()).isPresent())) {
+            hints.append("If only the number of rows is wrong, correct it under byRow.\n");
+        }
+        return hints.toString();
+    }
+
     private String remedy(List<Loss> losses) {
         KitFolder kit = equipment.kit();
-        if (ActiveCourse.owns(lab.id())) {
-            return "Correct the check, the reference or " + kit.card(lab);
-        }
         CheckCatalogue checks = equipment.checks().apply(lab);
-        List<String> remedies = new ArrayList<>();
-        List<CheckInfo> added = losses.stream()
+        List<CheckInfo> failed = losses.stream()
                 .flatMap(loss -> loss.check().flatMap(checks::check).stream())
-                .filter(check -> ActiveCourse.has(check.type()))
                 .toList();
+        if (ActiveCourse.owns(lab.id())) {
+            return hintsOn(failed) + "Correct the check, the reference or " + kit.card(lab);
+        }
+        List<String> remedies = new ArrayList<>();
+        List<CheckInfo> added =
+                failed.stream().filter(check -> ActiveCourse.has(check.type())).toList();
         if (!added.isEmpty()) {
             remedies.add(added.stream()
                     .map(check -> (check.hidden() ? "checks/" : "visible-checks/") + lab)

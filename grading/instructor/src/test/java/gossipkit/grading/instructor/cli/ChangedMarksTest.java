@@ -37,6 +37,13 @@ class ChangedMarksTest {
     }
 
     @Test
+    void junitIsNoCauseWhereOnlyTheKitsChecksRun() {
+        recordOf190("90.0", true, "");
+
+        assertThat(desk.run(80)).contains("; the kit's version changed;");
+    }
+
+    @Test
     void whatHadNoEffectIsNoCause() {
         desk.run(90);
         desk.inputs("tidied", 2);
