@@ -2,12 +2,14 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.RemovedJunitApi;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
+import org.apache.commons.lang3.StringUtils;
 
 /** The first compile error of a teacher's project, with advice that follows from javac's code for that error. */
 final class CompileFailure extends Exception {
@@ -27,6 +29,7 @@ final class CompileFailure extends Exception {
         PREVIEW,
         NEWER_RELEASE,
         NOT_IN_JDK,
+        REMOVED_FROM_JUNIT,
         NOT_IN_JUNIT,
         LIBRARY,
         OTHER
@@ -53,6 +56,8 @@ final class CompileFailure extends Exception {
             case NOT_IN_JDK ->
                 java + " does not have that. Correct the name, or replace it if it is of a newer Java than "
                         + JavaRelease.DEFAULT.number() + ", the newest that the kit compiles.";
+            case REMOVED_FROM_JUNIT ->
+                StringUtils.capitalize(RemovedJunitApi.causeOf(error).orElseThrow()) + ".";
             case NOT_IN_JUNIT ->
                 "The kit's JUnit, which replaces yours, does not have that. Change it, or leave the file out with"
                         + " --exclude.";
@@ -67,6 +72,8 @@ final class CompileFailure extends Exception {
         boolean isMissing = code.matches("doesnt\\.exist|cant\\.resolve.*|import\\.static\\.not\\.found");
         if (code.contains("preview")) {
             return Cause.PREVIEW;
+        } else if (RemovedJunitApi.causeOf(error).isPresent()) {
+            return Cause.REMOVED_FROM_JUNIT;
         } else if (isMissing && IN_JDK.matcher(message).matches()) {
             return Cause.NOT_IN_JDK;
         } else if (isMissing && IN_JUNIT.matcher(message).matches()) {

@@ -53,14 +53,14 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(at(diagnostic, sentence(diagnostic) + excerpt(diagnostic)));
             String message = diagnostic.getMessage(Locale.ENGLISH);
-            Optional<String> newerJava = NewerJavaErrors.causeOf(message, lineOf(diagnostic), lab);
+            Optional<String> known = NewerJavaErrors.causeOf(message, lineOf(diagnostic), lab)
+                    .or(() -> RemovedJunitApi.causeOf(diagnostic));
             if (diagnostic.getSource() instanceof SourceText source) {
-                String text = newerJava.orElse(sentence(diagnostic));
+                String text = known.orElse(sentence(diagnostic));
                 located.add(new Located(
                         source, (int) diagnostic.getPosition(), (int) diagnostic.getLineNumber(), text, message));
             }
-            newerJava
-                    .or(() -> missingPackage(message))
+            known.or(() -> missingPackage(message))
                     .ifPresent(cause -> causes.putIfAbsent(cause, at(diagnostic, cause)));
         }
     }

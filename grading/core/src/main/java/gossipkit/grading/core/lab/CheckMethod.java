@@ -32,13 +32,26 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
         Stream<CheckMethod> own =
                 ReflectionSupport.findMethods(inner, CheckMethod::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
                         .map(method -> new CheckMethod(type, nested, method));
-        Stream<CheckMethod> ofNested = ReflectionSupport.findNestedClasses(inner, CheckMethod::mayHoldChecks).stream()
+        Stream<CheckMethod> ofNested = nestedClassesOf(inner)
                 .filter(one -> one != type && !nested.contains(one))
                 .flatMap(one -> in(
                         type,
                         one,
                         Stream.concat(nested.stream(), Stream.of(one)).toList()));
         return Stream.concat(own, ofNested);
+    }
+
+    /**
+     * Checks whose ids clash are numbered in this order, and a lab.yaml holds those ids. So the order is that of the class
+     * file, whichever order JUnit runs the classes in.
+     */
+    private static Stream<Class<?>> nestedClassesOf(Class<?> type) {
+        List<Class<?>> found = ReflectionSupport.findNestedClasses(type, CheckMethod::mayHoldChecks);
+        return found.stream()
+                .map(Class::getDeclaringClass)
+                .distinct()
+                .flatMap(declaring -> Stream.of(declaring.getDeclaredClasses()))
+                .filter(found::contains);
     }
 
     /** Whether the method would be a check in a class that is marked {@link Checks}. */

@@ -23,6 +23,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -131,9 +132,11 @@ final class TestBytecode {
                 .collect(Collectors.joining(", "));
     }
 
-    /** A forbidden type among a test's annotations and parameters, or as its runner. No trap can replace such a use. */
+    /** A forbidden type among a test's annotations and parameters, or on its class. No trap can replace such a use. */
     Optional<String> forbiddenTypeOf(TestMethod test) {
-        return Stream.concat(method(test).stream().flatMap(TestBytecode::descriptorsOf), runnerOf(test))
+        return Stream.concat(
+                        method(test).stream().flatMap(TestBytecode::descriptorsOf),
+                        Stream.concat(runnerOf(test), propertiesAround(test)))
                 .flatMap(descriptor -> TYPE_DESCRIPTOR.matcher(descriptor).results())
                 .map(type -> type.group(1))
                 .filter(Gate::namesForbiddenType)
@@ -142,11 +145,24 @@ final class TestBytecode {
     }
 
     private Stream<String> runnerOf(TestMethod test) {
-        return Stream.ofNullable(classes.get(test.className()))
-                .flatMap(type -> Stream.ofNullable(type.visibleAnnotations))
-                .flatMap(List::stream)
+        return annotationsOf(test.className())
                 .filter(annotation -> annotation.desc.equals("Lorg/junit/runner/RunWith;"))
                 .map(annotation -> annotation.values.toString());
+    }
+
+    /** Without these annotations of its class, a test would fail for a reason that the learner cannot see. */
+    private Stream<String> propertiesAround(TestMethod test) {
+        return classes.keySet().stream()
+                .filter(name -> (test.className() + "$").startsWith(name + "$"))
+                .flatMap(this::annotationsOf)
+                .map(annotation -> annotation.desc)
+                .filter(descriptor -> descriptor.contains("/org/junit/jupiter/api/util/SetSystemProperty"));
+    }
+
+    private Stream<AnnotationNode> annotationsOf(String className) {
+        return Stream.ofNullable(classes.get(className))
+                .flatMap(type -> Stream.ofNullable(type.visibleAnnotations))
+                .flatMap(List::stream);
     }
 
     private static Stream<String> descriptorsOf(MethodNode method) {

@@ -5,6 +5,7 @@ import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.grading.remote.host.LongCallLimiter;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
+import gossipkit.grading.remote.host.jdk.TestProperties;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.AnnotatedElement;
@@ -57,7 +58,7 @@ public final class CheckRunner {
         this.turns = new CheckTurns(checks, Printed.install(), watch);
     }
 
-    /** Runs the tests in JUnit's order on this thread, and then restores the standard streams and the locale. */
+    /** Runs the tests in JUnit's order on this thread, and then restores the streams, locale and properties. */
     public static void run(
             Map<String, byte[]> tests,
             LinkedClasses subject,
@@ -83,6 +84,7 @@ public final class CheckRunner {
             runner.watch.close();
             if (current == runner) {
                 restore.run();
+                TestProperties.end();
                 current = null;
             }
         }
@@ -116,6 +118,7 @@ public final class CheckRunner {
         current = this;
         System.setIn(InputStream.nullInputStream());
         DefaultZone.fix();
+        TestProperties.begin();
         RepeatableJdk.reset(request.seed());
         CheckFiles.reset(Optional.ofNullable(Path.of(request.resources()).getParent()), RepeatableJdk.source());
         new MemberJvm(false, () -> {}).enterAllThreads();

@@ -114,7 +114,11 @@ record EndingDescriber(TestLoader loader) {
         boolean namesRule = thrown.getClass().getPackageName().equals("gossipkit.tests");
         return new Ending(
                 Kind.FAILED,
-                thrown instanceof AssertionError ? message(thrown) : "the test threw " + text(thrown),
+                thrown instanceof AssertionError
+                        ? message(thrown)
+                        : CsvErrors.reasonOf(thrown)
+                                .map(EndingDescriber::cut)
+                                .orElseGet(() -> "the test threw " + text(thrown)),
                 testPlace,
                 "",
                 0,

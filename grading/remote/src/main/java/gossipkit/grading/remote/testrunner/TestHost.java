@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.files.CheckFiles;
+import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.SetOrder;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
@@ -190,6 +191,7 @@ public final class TestHost {
         thread.setContextClassLoader(loader);
         Runnable restore = CheckRunner.saveJvmState();
         subject.resetLocale();
+        DefaultZone.fix();
         thread.start();
         thread.join();
         restore.run();

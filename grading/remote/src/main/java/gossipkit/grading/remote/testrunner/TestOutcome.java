@@ -161,7 +161,8 @@ final class TestOutcome implements TestExecutionListener {
             String message = Objects.requireNonNullElse(thrown.getMessage(), "").strip();
             String text = thrown instanceof AssertionError && !message.isEmpty()
                     ? message
-                    : thrown.getClass().getName() + (message.isEmpty() ? "" : ": " + message);
+                    : CsvErrors.reasonOf(thrown)
+                            .orElse(thrown.getClass().getName() + (message.isEmpty() ? "" : ": " + message));
             return text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX);
         } catch (RuntimeException | Error tricky) {
             return thrown.getClass().getName();

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** Stands in for parts of {@link System}. A submission sees no environment, and no property but the separators. */
+/**
+ * Stands in for parts of {@link System}. A submission sees no environment, and no property but the separators and the
+ * {@link TestProperties}.
+ */
 public final class SystemCalls {
 
     public static final PrintStream OUT = new SharedStream(() -> System.out);
@@ -22,11 +25,11 @@ public final class SystemCalls {
     private SystemCalls() {}
 
     public static String getProperty(String key) {
-        return PROPERTIES.get(key);
+        return getProperty(key, null);
     }
 
     public static String getProperty(String key, String otherwise) {
-        return PROPERTIES.getOrDefault(key, otherwise);
+        return TestProperties.has(key) ? System.getProperty(key, otherwise) : PROPERTIES.getOrDefault(key, otherwise);
     }
 
     public static String getenv(String name) {
@@ -35,31 +38,31 @@ public final class SystemCalls {
     }
 
     public static boolean getBoolean(String key) {
-        return false;
+        return TestProperties.has(key) && Boolean.getBoolean(key);
     }
 
     public static Integer getInteger(String key) {
-        return null;
+        return getInteger(key, null);
     }
 
     public static Integer getInteger(String key, int otherwise) {
-        return otherwise;
+        return getInteger(key, Integer.valueOf(otherwise));
     }
 
     public static Integer getInteger(String key, Integer otherwise) {
-        return otherwise;
+        return TestProperties.has(key) ? Integer.getInteger(key, otherwise) : otherwise;
     }
 
     public static Long getLong(String key) {
-        return null;
+        return getLong(key, null);
     }
 
     public static Long getLong(String key, long otherwise) {
-        return otherwise;
+        return getLong(key, Long.valueOf(otherwise));
     }
 
     public static Long getLong(String key, Long otherwise) {
-        return otherwise;
+        return TestProperties.has(key) ? Long.getLong(key, otherwise) : otherwise;
     }
 
     public static System.Logger getLogger(String name) {
