@@ -133,11 +133,14 @@
             </goals>
             <configuration>
               <rules>
+                <!-- Editors bring a Maven of their own, which is often older than that of mvnw. -->
                 <requireMavenVersion>
-                  <version>[3.10,)</version>
+                  <version>[3.9,)</version>
+                  <message>Maven ${maven.version} is too old. Type ./mvnw instead of mvn (.\mvnw on Windows): it downloads a newer Maven. In an editor, choose the Maven wrapper in the settings for Maven.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
+                  <message>Maven runs on Java ${java.version}, which is too old. Install a JDK, 25 or newer, from https://adoptium.net, and set JAVA_HOME to the folder that has its bin folder. In an editor, choose that JDK for the project.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.SurvivorsText;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "survivors",
         description = {
             "Show which changes to your code your own tests do not notice.",
-            "In a handout, mvn -Pmutation verify makes these changes with PIT, and runs your tests on each.",
+            "In a handout, ./mvnw -Pmutation verify makes these changes with PIT, and runs your tests on each.",
             "In a lab where you write only tests, it needs no Maven, and uses the mutants that grade you."
         },
         exitCodeList = {
@@ -35,7 +36,6 @@ import picocli.CommandLine.Parameters;
 final class SurvivorsCommand extends Subcommand {
 
     private static final String REPORTS = "exercise/target/pit-reports/";
-    private static final String RUN_PIT = "run mvn -Pmutation verify";
 
     @Parameters(
             paramLabel = "LAB",
@@ -64,7 +64,7 @@ final class SurvivorsCommand extends Subcommand {
         if (Files.notExists(file)) {
             throw noResults(asked);
         }
-        PitFile results = PitFile.read(file);
+        PitFile results = PitFile.read(file, pitCommand());
         List<Lab> tested = asked.stream()
                 .filter(lab -> SurvivorsText.isTested(mutations(results, lab)))
                 .toList();
@@ -123,10 +123,16 @@ final class SurvivorsCommand extends Subcommand {
         return results.in(SubjectPackage.ofLearners(lab));
     }
 
+    private String pitCommand() {
+        return Files.exists(equipment.kit().root().resolve(KitFolder.POM_BESIDE_PROJECT))
+                ? KitCommand.MAVEN_WRAPPER.line("-f", KitFolder.POM_BESIDE_PROJECT, "-Pmutation", "verify")
+                : KitCommand.MAVEN_WRAPPER.line("-Pmutation", "verify");
+    }
+
     private UsageError noResults(List<Lab> asked) {
         String lab = asked.size() == 1 ? asked.get(0).id() : "LAB";
         return new UsageError("PIT has not run any test of your class: put tests into"
-                + " exercise/src/test/java/gossipkit/exercise/" + lab + ", and " + RUN_PIT
+                + " exercise/src/test/java/gossipkit/exercise/" + lab + ", and run " + pitCommand()
                 + (equipment.kit().isLearners() ? "" : " in a kit from " + KitCommand.of("handout"))
                 + ". exercise/" + lab + "/README.md ends with an example");
     }
@@ -141,7 +147,7 @@ final class SurvivorsCommand extends Subcommand {
                         .toList()) {
                     if (Files.getLastModifiedTime(source).compareTo(results.written()) > 0) {
                         throw new UsageError(
-                                source.getFileName() + " has changed since PIT ran: " + RUN_PIT + " again");
+                                source.getFileName() + " has changed since PIT ran: run " + pitCommand() + " again");
                     }
                 }
             } catch (IOException | UncheckedIOException e) {

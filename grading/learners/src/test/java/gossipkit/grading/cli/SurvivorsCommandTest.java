@@ -67,7 +67,7 @@ class SurvivorsCommandTest {
         Files.setLastModifiedTime(kit.resolve(SOURCE), FileTime.fromMillis(written + 5_000));
 
         assertThat(survivors())
-                .isEqualTo("ReplicatedSet.java has changed since PIT ran: run mvn -Pmutation verify again");
+                .isEqualTo("ReplicatedSet.java has changed since PIT ran: run ./mvnw -Pmutation verify again");
     }
 
     private static String mutation(String lab, String status, int line, String description) {

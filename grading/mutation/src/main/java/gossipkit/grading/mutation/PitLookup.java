@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  */
 public final class PitLookup {
 
+    /** Writes PIT's results in a checkout. */
+    static final String COMMAND = "mvn -Pmutation verify";
+
     private static final String MAVEN_XML = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
@@ -53,10 +56,10 @@ public final class PitLookup {
         this.warnings = warnings;
         this.cache = new PitCache(kit);
         for (Path file : files) {
-            PitFile xml = PitFile.read(file);
+            PitFile xml = PitFile.read(file, COMMAND);
             if (Labs.allWhole().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
                 throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
-                        + " make it with mvn -Pmutation verify");
+                        + " make it with " + COMMAND);
             }
             userFiles.add(xml);
         }
@@ -67,7 +70,7 @@ public final class PitLookup {
     /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
     private static Optional<PitFile> readIfComplete(Path file, Consumer<String> warnings) {
         try {
-            return Optional.of(file).filter(Files::exists).map(PitFile::read);
+            return Files.exists(file) ? Optional.of(PitFile.read(file, COMMAND)) : Optional.empty();
         } catch (UsageError e) {
             warnings.accept("ignored: " + e.getMessage());
             return Optional.empty();

@@ -47,6 +47,6 @@ class PitStatusTest {
 
     private PitFile read(DetectionStatus status) throws IOException {
         String xml = "<mutations><mutation status='KILLED'/><mutation status='" + status + "'/></mutations>";
-        return PitFile.read(Files.writeString(folder.resolve("mutations.xml"), xml));
+        return PitFile.read(Files.writeString(folder.resolve("mutations.xml"), xml), PitLookup.COMMAND);
     }
 }

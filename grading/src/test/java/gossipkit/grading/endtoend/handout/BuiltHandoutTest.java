@@ -86,7 +86,7 @@ class BuiltHandoutTest {
 
     private static String[] commandOfTheInstructions() throws IOException {
         String page = Files.readString(handout.resolve("exercise/swim/README.md"));
-        return Pattern.compile("`(mvn [^`]+)`")
+        return Pattern.compile("`(\\./mvnw [^`]+)`")
                 .matcher(page)
                 .results()
                 .findFirst()

@@ -108,6 +108,24 @@ class HandoutTest {
     }
 
     @Test
+    void theMavenWrapperIsCommittedReadyToRun() throws Exception {
+        assertThat(handout.resolve("mvnw")).isExecutable();
+        assertThat(git(handout, "ls-files", "--stage", "mvnw")).startsWith("100755");
+        assertThat(git(handout, "ls-files", "--eol", "mvnw", "mvnw.cmd"))
+                .containsPattern("w/lf +attr/text=auto eol=lf")
+                .containsPattern("w/crlf +attr/text eol=crlf");
+        assertThat(git(handout, "show", "HEAD:.mvn/wrapper/maven-wrapper.properties"))
+                .contains("distributionUrl=https://", "distributionSha256Sum=");
+    }
+
+    @Test
+    void noPageNeedsAnInstalledMaven() throws Exception {
+        assertThat(git(handout, "grep", "-hE", "mvnw? ", "--", "*.md"))
+                .contains("`./mvnw test -pl exercise`")
+                .doesNotContain("mvn ");
+    }
+
+    @Test
     void aGlobalIgnoreOfJarsKeepsTheGrader() throws Exception {
         String setting = "core.excludesFile=" + Files.writeString(folder.resolve("ignore"), "*.jar\n");
 

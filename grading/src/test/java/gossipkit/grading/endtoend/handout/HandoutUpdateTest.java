@@ -74,6 +74,7 @@ class HandoutUpdateTest {
         assertThat(EDITED).allSatisfy(file -> assertThat(ada.resolve(file)).hasContent("my own " + file));
         assertThat(ada.resolve("exercise/src/test/java/MyTest.java")).exists();
         assertThat(ada.resolve(".vscode/launch.json")).hasContent("my own, which git ignores");
+        assertThat(ada.resolve("mvnw")).isExecutable();
         assertThat(run(command(ada, "grading/kit", "grade", "versions", "--json"), 1))
                 .contains("\"verdict\": \"GRADED\"", Fingerprint.of(Labs.of("versions")));
     }

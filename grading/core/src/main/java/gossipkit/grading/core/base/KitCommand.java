@@ -24,6 +24,9 @@ public record KitCommand(String launcher, Shell shell) {
                     System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser())
             .withCourse(System.getProperty(COURSE));
 
+    /** A handout's Maven wrapper, for the terminal. */
+    public static final KitCommand MAVEN_WRAPPER = started("./mvnw", Shell.ofUser());
+
     public static KitCommand started(String path, Shell shell) {
         return new KitCommand(shell.program(path), shell);
     }

@@ -51,20 +51,25 @@ public record PitFile(List<Entry> entries, FileTime written) {
         }
     }
 
-    /** @throws UsageError if there is no such file, or PIT has not written it to the end, or has not tried a mutant */
-    public static PitFile read(Path file) {
-        PitFile parsed = parse(file);
+    /**
+     * Reads PIT's results.
+     *
+     * @param command the one that writes the file, for messages
+     * @throws UsageError if there is no such file, or PIT has not written it to the end, or has not tried a mutant
+     */
+    public static PitFile read(Path file, String command) {
+        PitFile parsed = parse(file, command);
         long untried = parsed.entries.stream()
                 .filter(entry -> !RESULTS.contains(entry.status()))
                 .count();
         if (untried > 0) {
             throw new UsageError(file + " has no score, since PIT has not tried " + untried + " of its "
-                    + parsed.entries.size() + " mutants, as after a dry run: make it with mvn -Pmutation verify");
+                    + parsed.entries.size() + " mutants, as after a dry run: make it with " + command);
         }
         return parsed;
     }
 
-    private static PitFile parse(Path file) {
+    private static PitFile parse(Path file, String command) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
@@ -78,10 +83,10 @@ public record PitFile(List<Entry> entries, FileTime written) {
                             .toList(),
                     Files.getLastModifiedTime(file));
         } catch (IOException e) {
-            throw new UsageError("cannot read " + file + ": make it with mvn -Pmutation verify");
+            throw new UsageError("cannot read " + file + ": make it with " + command);
         } catch (SAXException e) {
             throw new UsageError(file + " is not a complete mutations.xml of PIT (" + e.getMessage()
-                    + "): make it with mvn -Pmutation verify");
+                    + "): make it with " + command);
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("every Java reads XML", e);
         }

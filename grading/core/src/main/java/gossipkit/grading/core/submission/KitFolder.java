@@ -28,6 +28,9 @@ public record KitFolder(Path root) {
     /** The page of a handout that explains how a teacher's project is graded. */
     public static final String GRADING_PAGE = "grading/README.md";
 
+    /** The name of a handout's own pom, if a teacher's project has {@code pom.xml}. */
+    public static final String POM_BESIDE_PROJECT = "labs.xml";
+
     /**
      * The folder that the launcher names, or else the nearest one around the working directory, or around the
      * kit's own jars.

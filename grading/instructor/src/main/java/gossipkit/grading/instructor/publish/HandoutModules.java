@@ -1,17 +1,21 @@
 package gossipkit.grading.instructor.publish;
 
+import static gossipkit.grading.core.submission.KitFolder.POM_BESIDE_PROJECT;
+
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.commons.io.FilenameUtils;
 
 /** Adds the kit's Maven modules to a handout, for the labs that are not projects of their own. */
 record HandoutModules(KitFolder kit, HandoutFiles files) {
 
-    static final String POM_BESIDE_PROJECT = "labs.xml";
+    /** The start of a Maven command in a page. Pages that a checkout shares have {@code mvn}. */
+    private static final Pattern MAVEN = Pattern.compile("(?m)(?<=^|`)(mvn|\\./mvnw)(?= )");
 
     private static final List<String> SHARED_FOLDERS = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
 
@@ -26,6 +30,19 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         files.replace("pom.xml", "{grader}", graderVersion);
         if (files.ofTeachers().containsKey("pom.xml")) {
             renameKitPom();
+        }
+        addWrapper();
+    }
+
+    private void addWrapper() {
+        files.ofKit().putAll(MavenWrapper.files());
+        String maven = files.ofKit().containsKey(POM_BESIDE_PROJECT)
+                ? "./mvnw -f " + POM_BESIDE_PROJECT + " -Dsurefire.failIfNoSpecifiedTests=false"
+                : "./mvnw";
+        for (String path : List.copyOf(files.ofKit().keySet())) {
+            if (path.endsWith(".md")) {
+                files.add(path, MAVEN.matcher(files.text(path)).replaceAll(maven));
+            }
         }
     }
 
@@ -49,6 +66,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         String parent = "  <relativePath>../" + POM_BESIDE_PROJECT + "</relativePath>\n  </parent>";
         files.replace("exercise/pom.xml", "</parent>", parent);
         files.replace("grading/pom.xml", "</parent>", parent);
-        files.ofKit().keySet().removeAll(List.of(".gitattributes", ".mvn/maven.config"));
+        files.ofKit().remove(".mvn/maven.config");
+        files.add(".gitattributes", MavenWrapper.ATTRIBUTES);
     }
 }

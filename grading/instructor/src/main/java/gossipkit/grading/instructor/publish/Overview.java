@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import static gossipkit.grading.instructor.publish.HandoutModules.POM_BESIDE_PROJECT;
-
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.report.text.MarkdownText;
@@ -25,11 +23,8 @@ record Overview(HandoutFiles files) {
         String documents = Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
                 .flatMap(folder -> documents("exercise/" + folder + "/"))
                 .collect(Collectors.joining("\n"));
-        String maven = files.ofKit().containsKey(POM_BESIDE_PROJECT)
-                ? "mvn -f " + POM_BESIDE_PROJECT + " -Dsurefire.failIfNoSpecifiedTests=false"
-                : "mvn";
         String licence = files.ofTeachers().isEmpty()
-                ? "[MIT](LICENSE)"
+                ? "[MIT](LICENSE)."
                 : "[MIT](grading/LICENSE), except for your instructor's own labs.";
         String others =
                 projects.byLab().isEmpty() ? "" : "\nThese labs are projects of their own:\n\n" + projects.overview();
@@ -43,7 +38,6 @@ record Overview(HandoutFiles files) {
                 "test", TaskTests.nameOf(task),
                 "labs", labs.stream().map(this::row).collect(Collectors.joining("\n")),
                 "projects", others,
-                "mvn", maven,
                 "documents", documents,
                 "licence", licence);
         String text = PLACEHOLDER
