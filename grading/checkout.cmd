@@ -1,7 +1,7 @@
 @echo off
 rem Builds the checkout in the current folder for kit.cmd, which sets tuning. The zip and handouts lack this file.
 for %%I in (mvn.cmd mvn.exe) do if not "%%~$PATH:I"=="" goto run_maven
->&2 echo kit: no mvn found: install Maven 3.10 or newer
+>&2 echo kit: no mvn found: install Maven, 3.10 or newer, from https://maven.apache.org/download.cgi, and add its bin folder to PATH
 exit /b 1
 
 :run_maven

@@ -6,6 +6,7 @@ stamp="$target/kit.stamp"
 lock="$target/kit.lock"
 log="$target/kit-build.log"
 lock_seconds_max=600
+get_maven="install Maven, 3.10 or newer, from https://maven.apache.org/download.cgi, and add its bin folder to PATH"
 
 # The learner's class is not part of the kit: it may not even compile. Neither is the reference.
 sources_newer_than_stamp() {
@@ -25,7 +26,7 @@ up_to_date() {
 
 check_tools() {
   check_java_once
-  command -v mvn >/dev/null || fail "no mvn found: install Maven 3.10 or newer"
+  command -v mvn >/dev/null || fail "no mvn found: $get_maven"
 }
 
 # Its maker died. Moved away before it is deleted: only one of several who wait succeeds. And it may be a newer lock by

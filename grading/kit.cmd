@@ -7,12 +7,15 @@ rem A backslash at the end, as in E:\, would escape a quote.
 if "%root:~-1%"=="\" set "root=%root%."
 set "name=grading\kit"
 
+rem As in gossipkit.grading.core.base.InstallAdvice.
+set "get_jdk=install a JDK, 25 or newer, from https://adoptium.net, and set JAVA_HOME to the folder that has its bin folder"
+
 set "java=java"
 if not defined JAVA_HOME goto options
 set "JAVA_HOME=%JAVA_HOME:"=%"
 set "java=%JAVA_HOME%\bin\java.exe"
 if exist "%java%" goto options
->&2 echo kit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe: set it to the folder of a JDK, or remove it
+>&2 echo kit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe: correct or remove it, or %get_jdk%
 exit /b 4
 
 :options
@@ -86,16 +89,16 @@ exit /b 0
 "%java%" -version >nul 2>&1
 if "%errorlevel%"=="0" goto check_version
 if defined tuning goto refuses_options
->&2 echo kit: no java found, or it does not start: install a JDK, 25 or newer, or set JAVA_HOME to one
+>&2 echo kit: no java found, or it does not start: %get_jdk%
 exit /b 1
 
 :refuses_options
->&2 echo kit: Java does not start: change or remove%tuning%, or install a JDK, 25 or newer
+>&2 echo kit: Java does not start: change or remove%tuning%, or %get_jdk%
 exit /b 1
 
 :check_version
 rem Only a JDK has this module, and only Java 25 and newer know this option.
 "%java%" -XX:-UseCompactObjectHeaders --describe-module jdk.compiler >nul 2>&1
 if "%errorlevel%"=="0" exit /b 0
->&2 echo kit: "%java%" is older than Java 25, or has no compiler: install a JDK, 25 or newer, and set JAVA_HOME to it
+>&2 echo kit: "%java%" is older than Java 25, or has no compiler: %get_jdk%
 exit /b 1

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.SearchPath;
@@ -7,6 +8,7 @@ import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.sandbox.Box;
 import gossipkit.grading.core.sandbox.DockerContainer;
 import gossipkit.grading.core.submission.KitFolder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,12 +74,22 @@ final class MachineCheckup {
     }
 
     private void checkPrograms(KitFolder kit, boolean checkout) {
-        checkProgram("mvn", "maven", checkout, checkout ? "builds the kit" : "runs the tasks of a handout as tests");
-        checkProgram("git", "git", false, kit.isLearners() ? "fetches updates" : "commits and updates handouts");
+        if (!Files.exists(kit.root().resolve("mvnw"))) {
+            checkMaven(checkout);
+        } else if (!OperatingSystem.WINDOWS.isCurrent()) {
+            checkProgram("unzip", "unzip", "lets ./mvnw unpack Maven");
+        }
+        checkProgram("git", "git", kit.isLearners() ? "fetches updates" : "commits and updates handouts");
         if (LINUX) {
-            checkProgram("bwrap", "bubblewrap", false, "makes the strongest sandbox");
-            checkProgram("prlimit", "util-linux", false, "sets the limits in the sandbox");
-            checkProgram("taskset", "util-linux", false, "speeds up grading in the sandbox");
+            checkProgram("bwrap", "bubblewrap", "makes the strongest sandbox");
+            checkProgram("prlimit", "util-linux", "sets the limits in the sandbox");
+            checkProgram("taskset", "util-linux", "speeds up grading in the sandbox");
+        }
+    }
+
+    private void checkMaven(boolean checkout) {
+        if (!addProgramRow("mvn", checkout, checkout ? "builds the kit" : "builds a lab's own Maven project")) {
+            advice.add("For mvn: " + InstallAdvice.MAVEN);
         }
     }
 
@@ -86,7 +98,7 @@ final class MachineCheckup {
         String jdk = Runtime.version() + " in " + ThisJava.home();
         addRow("JDK", compiler, true, jdk + (compiler ? "" : " has no compiler"));
         if (!compiler) {
-            advice.add("For a compiler: install a JDK, 25 or newer, and set JAVA_HOME to it");
+            advice.add("For a compiler: " + InstallAdvice.JDK);
         }
     }
 
@@ -96,16 +108,21 @@ final class MachineCheckup {
                 : "none works here, so a submission could read your files";
     }
 
-    private void checkProgram(String program, String systemPackage, boolean needed, String purpose) {
+    private void checkProgram(String program, String systemPackage, String purpose) {
+        if (!addProgramRow(program, false, purpose)) {
+            missingPackages.add(systemPackage);
+        }
+    }
+
+    /** Returns whether the program is there. */
+    private boolean addProgramRow(String program, boolean needed, String purpose) {
         Optional<Path> found = path.find(program);
         addRow(
                 program,
                 found.isPresent(),
                 needed,
                 purpose + found.map(file -> " (" + file + ")").orElse(""));
-        if (found.isEmpty()) {
-            missingPackages.add(systemPackage);
-        }
+        return found.isPresent();
     }
 
     private void addRow(String name, boolean present, boolean needed, String text) {

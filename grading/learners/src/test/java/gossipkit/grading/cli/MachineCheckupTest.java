@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.sandbox.Box;
@@ -34,13 +35,23 @@ class MachineCheckupTest {
     }
 
     @Test
-    void oneCommandInstallsAllThatIsMissing() throws IOException {
+    void oneCommandInstallsAllThatIsMissingButMavenWhosePackagesAreTooOld() throws IOException {
         MachineCheckup checkup = new MachineCheckup(Checkout.KIT, programs("dnf git"), NONE);
 
         assertThat(checkup.isReady()).isFalse();
         assertThat(checkup.lines())
                 .anyMatch(line -> line.matches(" +mvn +MISSING .*"))
-                .contains("To install what is missing, as root: dnf install bubblewrap maven util-linux");
+                .contains("To install what is missing, as root: dnf install bubblewrap util-linux")
+                .contains("For mvn: " + InstallAdvice.MAVEN);
+    }
+
+    @Test
+    void aHandoutWithTheWrapperNeedsUnzipInsteadOfMaven() throws IOException {
+        SearchPath path = programs("mvnw apt-get git bwrap prlimit taskset");
+
+        assertThat(new MachineCheckup(new KitFolder(folder), path, STRONG).lines())
+                .contains("To install what is missing, as root: apt-get install unzip")
+                .noneMatch(line -> line.matches(".*\\bmvn\\b.*"));
     }
 
     @Test

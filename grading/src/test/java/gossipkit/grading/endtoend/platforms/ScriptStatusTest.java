@@ -2,6 +2,7 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.fixtures.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -78,8 +79,16 @@ class ScriptStatusTest {
         assertThat(script.lines())
                 .containsExactly(
                         "No runtime is installed.",
-                        "kit: " + folder.resolve("bin/java")
-                                + " does not start: install a JDK, 25 or newer, or set JAVA_HOME to one");
+                        "kit: " + folder.resolve("bin/java") + " does not start: " + InstallAdvice.JDK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.8.0_402", "21.0.2"})
+    void anOldJavaIsRefusedWithAWayToGetANewOne(String version) throws Exception {
+        java("echo 'openjdk version \"" + version + "\"' >&2; [[ $* = *-version && $* != *@* ]]");
+
+        assertThat(run(KIT, "grade").lines()).singleElement().asString().endsWith(InstallAdvice.JDK);
+        assertThat(run(GRADE, "in").lines()).last().asString().contains("https://adoptium.net");
     }
 
     /** Root may write anywhere, but not into a file as if it were a folder. */

@@ -2,6 +2,7 @@ package gossipkit.grading.core.compiler;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
+import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -78,7 +79,7 @@ public final class Javac {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     sources.name(),
-                    "this Java has no compiler: run the grader with a JDK (25 or newer) instead of a JRE");
+                    "this Java has no compiler: " + InstallAdvice.JDK);
         }
         return DeepStack.call(() -> compileHere(sources, world, inspection, messages));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
@@ -203,6 +204,6 @@ class SubjectCompilerTest {
 
         assertThat(ungradable.verdict()).isEqualTo(Verdict.GRADER_ERROR);
         assertThat(ungradable.reason())
-                .isEqualTo("this Java has no compiler: run the grader with a JDK (25 or newer) instead of a JRE");
+                .isEqualTo("this Java has no compiler: " + InstallAdvice.JDK);
     }
 }

@@ -27,7 +27,8 @@ out=$2
 shift 2
 
 here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P) || fail "its own folder cannot be read"
-command -v java >/dev/null || fail "no java found: install a JDK, @java@ or newer"
+get_jdk="install a JDK, @java@ or newer, from https://adoptium.net, and put its bin folder first in PATH"
+command -v java >/dev/null || fail "no java found: $get_jdk"
 
 # In the locale C, which containers have, or in one that is not installed, Java cannot open a path with an umlaut.
 if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>&1)" != UTF-8 ]; then
@@ -62,5 +63,5 @@ status=$?
 case "$status" in
   0 | 129 | 130 | 143) exit "$status" ;;
   10[1-4]) exit $((status - 100)) ;;
-  *) fail "Java ended with exit code $status before the kit had a result. It needs a JDK, @java@ or newer, and enough memory" ;;
+  *) fail "Java ended with exit code $status before the kit had a result. It may lack memory. If it is too old, $get_jdk" ;;
 esac
