@@ -67,7 +67,7 @@ maven() (
   for variable in $tuning; do
     export "$variable=$(sed -E 's/-XX:\+Use[A-Za-z0-9]*GC//g' <<<"${!variable}")"
   done
-  [ -z "$limit" ] || export MAVEN_OPTS="${common_flags[*]} ${MAVEN_OPTS:-}"
+  [ -z "$limit" ] || export MAVEN_OPTS="${bare_java[*]:1} ${MAVEN_OPTS:-}"
   if [ -z "$tuning${MAVEN_OPTS:-}" ]; then
     # A larger heap from the start saves collections while javac runs.
     export MAVEN_OPTS="-XX:InitialRAMPercentage=5 -XX:MetaspaceSize=128m"
@@ -81,8 +81,7 @@ maven() (
 build_labs() {
   local status=0
   [ -f "$jar" ] && [ -f "$stamp" ] || return 1
-  "$java" "${common_flags[@]}" -XX:TieredStopAtLevel=1 -cp "$jar" gossipkit.grading.start.LabBuild "$root" \
-    </dev/null >"$log" 2>&1 || status=$?
+  "${kit_java[@]}" -cp "$jar" gossipkit.grading.start.LabBuild "$root" </dev/null >"$log" 2>&1 || status=$?
   if [ "$status" = 2 ]; then
     cat "$log" >&2
     fail "a lab does not compile: see above"

@@ -3,6 +3,8 @@ rem Runs the kit: builds it first if it did not come built, then hands over to g
 rem Paths stay in quotes and out of blocks: they may contain an ampersand or a parenthesis.
 setlocal DisableDelayedExpansion
 for %%I in ("%~dp0..") do set "root=%%~fI"
+rem The package has a copy of this script in its top folder.
+if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
 rem A backslash at the end, as in E:\, would escape a quote.
 if "%root:~-1%"=="\" set "root=%root%."
 set "name=grading\kit"
@@ -22,16 +24,15 @@ exit /b 4
 rem As in gossipkit.grading.core.base.JavaOptions: the user's tuning may clash with the kit's, which yields.
 set "tuning="
 for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%V call :note_tuning %%V
-set "flags=-XX:-UsePerfData"
-if not defined tuning set "flags=%flags% -XX:+UseSerialGC"
-rem Grades are over before the second compiler pays. Long simulations are not.
-if /i not "%~1"=="simulate" set "flags=%flags% -XX:TieredStopAtLevel=1 -XX:-DontCompileHugeMethods"
+rem No quotes around these assignments: they would take the paths out of theirs.
+set flags="@%root%\grading\jvm\common.args"
+if not defined tuning set flags=%flags% "@%root%\grading\jvm\memory.args"
+rem The second compiler pays for a long simulation.
+if /i "%~1"=="simulate" set flags=%flags% -XX:TieredStopAtLevel=4
 
 set "jar=%root%\grading\jars\kit.jar"
 if exist "%jar%" goto run
 
-rem The package has a copy of this script in its top folder.
-if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
 set "jar=%root%\grading\gossipkit-grading.jar"
 if not exist "%jar%" goto checkout
 set "name=%~0"
@@ -58,7 +59,7 @@ if not "%status%"=="0" exit /b 4
 
 :run
 rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
-"%java%" %flags% -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8 "-Dgossipkit.home=%root%" "-Dgossipkit.command=%name%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
+"%java%" %flags% -Dfile.encoding=UTF-8 "-Dgossipkit.home=%root%" "-Dgossipkit.command=%name%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
 set "status=%errorlevel%"
 for %%S in (0 130) do if "%status%"=="%%S" exit /b %%S
 for %%S in (1 2 3 4) do if "%status%"=="10%%S" exit /b %%S

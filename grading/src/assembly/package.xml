@@ -71,6 +71,7 @@
         <include>exercise/**</include>
         <include>grading/cards/**</include>
         <include>grading/docs/**</include>
+        <include>grading/jvm/**</include>
         <include>grading/schemas/**</include>
         <include>grading/src/handout/**</include>
         <include>mutants/**</include>

@@ -179,9 +179,22 @@ class ScriptStatusTest {
     void theKitsTuningYieldsToThatOfTheUser(String script) throws Exception {
         java(ANSWERS_CHECKS + "printf '%s\\n' \"$@\"");
 
-        assertThat(run(script, "labs").lines()).contains("-XX:+UseSerialGC");
+        assertThat(run(script, "labs").lines()).contains(argumentFile("common"), argumentFile("memory"));
         assertThat(run(script, "labs", Map.of("_JAVA_OPTIONS", "-Xmx64m")).lines())
-                .noneMatch(flag -> flag.matches("-Xm.*|.*GC"));
+                .contains(argumentFile("common"))
+                .noneMatch(flag -> flag.matches("-Xm.*|.*GC|.*memory.args"));
+    }
+
+    @Test
+    void onlyASimulationGetsTheSecondCompiler() throws Exception {
+        java(ANSWERS_CHECKS + "printf '%s\\n' \"$@\"");
+
+        assertThat(run(KIT, "simulate").lines()).containsSubsequence(argumentFile("common"), "-XX:TieredStopAtLevel=4");
+        assertThat(run(KIT, "grade").lines()).noneMatch(flag -> flag.contains("TieredStopAtLevel"));
+    }
+
+    private String argumentFile(String name) throws IOException {
+        return "@" + folder.toRealPath().resolve("grading/jvm/" + name + ".args");
     }
 
     @Test

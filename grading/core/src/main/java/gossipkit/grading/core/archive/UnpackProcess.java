@@ -127,7 +127,6 @@ public final class UnpackProcess {
                 "-Xmx" + HEAP_MEGABYTES + "m",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+DisplayVMOutputToStderr",
-                "-XX:-UsePerfData",
                 "-Xlog:disable",
                 "-Dfile.encoding=UTF-8",
                 "-cp",

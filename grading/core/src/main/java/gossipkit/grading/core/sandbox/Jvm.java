@@ -23,7 +23,6 @@ public final class Jvm {
 
     /** Whatever they say belongs to no answer. */
     private static final List<String> SILENT = List.of(
-            "-XX:-UsePerfData",
             "-XX:+DisplayVMOutputToStderr",
             "-Xlog:disable",
             "-Xlog:all=error:stderr",

@@ -50,7 +50,6 @@ final class BatchWorkerCommand extends Subcommand {
     private static List<String> commandLine(Path temporary, String mode, IsolationOption.Unsafe unsafe) {
         List<String> flags = List.of(
                 "-Djava.io.tmpdir=" + temporary,
-                "-XX:-UsePerfData",
                 // Standard output is for answers.
                 "-XX:+DisplayVMOutputToStderr");
         List<String> arguments = new ArrayList<>(List.of("batch-worker", temporary.toString(), "--isolation", mode));

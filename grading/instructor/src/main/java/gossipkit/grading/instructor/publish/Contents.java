@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.ArgumentFile;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
@@ -66,6 +67,9 @@ final class Contents {
         Path root = kit.root();
         for (String file : FILES) {
             files.add(root, root.resolve(file));
+        }
+        for (ArgumentFile flags : ArgumentFile.values()) {
+            files.add(flags.path(), flags.text());
         }
         files.addAll(root.resolve(OVERLAY), root.resolve(OVERLAY));
         files.replace(CONTAINER, "{name}", inModules.isEmpty() ? "Java" : "Gossip Kit");

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.ArgumentFile;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
@@ -51,6 +52,9 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
             Files.createDirectories(kit.resolve("exercise"));
             Path lib = Files.createDirectories(kit.resolve("grading/lib"));
             add(kit.resolve(SCRIPT.path()), SCRIPT.text(lab));
+            for (ArgumentFile flags : ArgumentFile.values()) {
+                add(kit.resolve(flags.path()), flags.text());
+            }
             CodeSources.write(jars, lib);
             CodeSources.write(secrets, kit);
             for (String secret : secrets.keySet()) {
@@ -72,6 +76,7 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
     }
 
     private static void add(Path to, String text) throws IOException {
+        Files.createDirectories(to.getParent());
         Files.writeString(to, text);
         if (Placed.isScript(text)) {
             Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -35,11 +35,10 @@ if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>
   { export LC_ALL=C.UTF-8; } 2>/dev/null
 fi
 
-# Platforms limit memory, and Java would size its first heap by the whole server.
-flags=(-XX:TieredStopAtLevel=1 -XX:-UsePerfData)
+flags=("@$here/grading/jvm/common.args")
 case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
   *-X* | *@*) ;; # The platform's own tuning may clash with these.
-  *) flags+=(-XX:+UseSerialGC -Xms32m) ;;
+  *) flags+=("@$here/grading/jvm/memory.args") ;;
 esac
 if [ -e "$here/hidden-seed" ]; then
   flags+=("-Dgossipkit.hiddenSeed=$here/hidden-seed")
