@@ -8,16 +8,17 @@ log="$target/kit-build.log"
 lock_seconds_max=600
 get_maven="install Maven, 3.10 or newer, from https://maven.apache.org/download.cgi, and add its bin folder to PATH"
 
-# The learner's class is not part of the kit: it may not even compile. Neither is the reference.
+# Not by gossipkit.grading.start.UpToDate, since each command would wait for one more JVM.
 sources_newer_than_stamp() {
-  local places=("$root/pom.xml") place
-  for place in "$root"/{exercise,tests,mutants,grading} "$root"/grading/*; do
-    [ -e "$place/pom.xml" ] && places+=("$place/pom.xml")
-    [ -d "$place/src/main" ] && places+=("$place/src/main")
-  done
-  # Folders count too: theirs is the time at which a file was removed.
-  [ -n "$(find "${places[@]}" -path "$root/exercise/src/main/java/gossipkit/exercise" -prune \
-    -o -newer "$stamp" -print)" ]
+  local line place places=() tests=(-newer "$stamp" -print)
+  while read -r line; do
+    case "$line" in
+      '' | '#'*) ;;
+      '!'*) tests=(-path "$root/${line#!}" -prune -o "${tests[@]}") ;;
+      *) for place in "$root"/$line; do [ ! -e "$place" ] || places+=("$place"); done ;;
+    esac
+  done <"$here/build-inputs.txt"
+  [ -n "$(find "${places[@]}" "${tests[@]}")" ]
 }
 
 up_to_date() {

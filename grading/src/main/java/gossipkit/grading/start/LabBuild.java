@@ -42,6 +42,7 @@ public final class LabBuild {
     private static final Pattern LAB_FOLDER = Pattern.compile("gossipkit/(?:tests/|mutants/)?([a-z]+)(/.*)?");
 
     private final Path root;
+    private final BuildInputs inputs;
     private final FileTime builtAt;
     private final StagedJars jars;
     private final PrintWriter out;
@@ -53,6 +54,7 @@ public final class LabBuild {
 
     private LabBuild(Path root, Path work, PrintWriter out) throws IOException {
         this.root = root;
+        this.inputs = BuildInputs.of(root);
         this.builtAt = Files.getLastModifiedTime(root.resolve("grading/target/kit.stamp"));
         this.jars = new StagedJars(root.resolve("grading/target/lib"), work);
         this.out = out;
@@ -100,8 +102,7 @@ public final class LabBuild {
         packages.addAll(changed.get(checks));
         Result result = packages.isEmpty()
                 ? Result.BUILT
-                : new LabCompiler(
-                                apiTypes, checks, jars, new PackageDependencies(UpToDate.inputs(root), this::isOfALab))
+                : new LabCompiler(apiTypes, checks, jars, new PackageDependencies(inputs.paths(), this::isOfALab))
                         .compile(packages, out);
         if (result == Result.BUILT) {
             copy(labResources, changed.get(labResources));
@@ -120,8 +121,7 @@ public final class LabBuild {
     }
 
     private boolean hasOtherChanges(List<ModuleSources> trees) throws IOException {
-        return UpToDate.hasChanged(
-                root, builtAt, path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())));
+        return inputs.hasChangedSince(builtAt, path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())));
     }
 
     private void copy(ModuleSources resources, Set<String> folders) throws IOException {

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.start.LabBuild.Result;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,6 +53,7 @@ class LabBuildTest {
                 "package gossipkit.tests.tides; class TideChecks extends gossipkit.tests.tides.harness.Model { String name = gossipkit.tides.Tide.NAME; }");
         write("tests/src/main/resources/gossipkit/tests/tides/lab.yaml", "id: tides");
         write(DIFFS + "/one.diff", "one");
+        write(BuildInputs.FILE, Files.readString(Checkout.path(BuildInputs.FILE)));
         write("grading/target/kit.stamp", "");
         Files.createDirectories(root.resolve("grading/target/lib"));
         for (String module : List.of("exercise", "tests", "mutants", "core")) {

@@ -66,6 +66,7 @@ class ScriptEnvironmentTest {
         if (Files.notExists(kit)) {
             install(Path.of("kit"), kit);
             install(Path.of("checkout.sh"), kit.resolveSibling("checkout.sh"));
+            install(Path.of("build-inputs.txt"), kit.resolveSibling("build-inputs.txt"));
         }
         Path target = Files.createDirectories(folder.resolve("grading/target"));
         Files.writeString(target.resolve("gossipkit-grading.jar"), "");
