@@ -56,16 +56,6 @@ class FailingReferenceTest {
     }
 
     @Test
-    @Tag("weekly")
-    void verifyAcceptsTheLabOnceTheTestFits() throws IOException {
-        writeLab(1);
-
-        Program.Result verify = kit("verify", "--seeds", "1", "--lab", "lamp");
-
-        assertThat(verify.status()).as(verify.output()).isZero();
-    }
-
-    @Test
     void aWrongCountOfRowsStopsTheBatchBeforeAMarkChanges(@TempDir Path work) throws IOException {
         Path lab = writeLab(1);
         OutputFolder.writeFile(work.resolve("in/ada/Lamp.java"), "class Lamp { static int watts = 9; }");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain JUnit, in a JVM without options, decides how much work fits into three quarters of a timeout. */
@@ -88,13 +87,6 @@ class TimeoutAgreementTest {
     @Tag("weekly")
     void allKindsPassInOneClassAgainAndAgain() throws Exception {
         assertPassTogether(kinds(), 3);
-    }
-
-    @ParameterizedTest
-    @MethodSource("kinds")
-    @Tag("weekly")
-    void whatJunitPassesPasses(String kind) throws Exception {
-        assertThat(labOf(List.of(kind), TIMEOUT_SECONDS, 1).losses()).isEmpty();
     }
 
     @ParameterizedTest

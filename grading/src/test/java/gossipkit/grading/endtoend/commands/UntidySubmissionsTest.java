@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -19,13 +18,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,20 +34,13 @@ class UntidySubmissionsTest {
 
     private final StringWriter screen = new StringWriter();
 
-    static Stream<Lab> labs() {
-        return Checkout.chosenLabs();
-    }
-
-    static Stream<Arguments> eachLabInEachIsolation() {
-        return labs().flatMap(lab -> Stream.of("none", "process").map(isolation -> Arguments.of(lab, isolation)));
-    }
-
+    @Test
     @Tag("weekly")
-    @ParameterizedTest
-    @MethodSource("eachLabInEachIsolation")
-    void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTask(Lab lab, String isolation) throws Exception {
-        assertThat(gradeFirstTask(lab, isolation).get("score").asInt())
-                .isEqualTo(lab.items().get(0).points().intValueExact());
+    void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTaskInTheSandbox() throws Exception {
+        Lab lab = Labs.flagship();
+
+        assertThat(gradeFirstTask(lab, "process").get("score").asInt())
+                .isEqualTo(lab.items().getFirst().points().intValueExact());
     }
 
     @Test

@@ -41,13 +41,9 @@ class CorrectDesignsTest {
     private static final Subjects SUBJECTS = new Subjects();
     private static final long SEED = 1;
 
-    static Stream<Lab> labs() {
-        return Checkout.chosenLabs();
-    }
-
     static Stream<Named<SubjectSources>> designs() throws IOException, Ungradable {
         List<Named<SubjectSources>> designs = new ArrayList<>();
-        for (Lab lab : labs().toList()) {
+        for (Lab lab : Checkout.chosenLabs().toList()) {
             for (Path corpus : List.of(RESOURCES.resolve("correct"), Checkout.path("mutants/variants"))) {
                 for (Path folder : entries(corpus, lab)) {
                     designs.add(Named.of(lab + "/" + folder.getFileName(), SUBJECTS.find(folder)));
@@ -71,8 +67,19 @@ class CorrectDesignsTest {
         return Files.isDirectory(folder) ? CourseFolder.entries(folder) : List.of();
     }
 
+    /**
+     * Unless a lab is chosen, only those of {@code swim}, which come nearest to the limits. {@code kit verify} grades the
+     * others, and {@code AllowedEditsTest} the edits.
+     */
+    static Stream<Named<SubjectSources>> wholeDesigns() throws IOException, Ungradable {
+        List<Lab> labs = Checkout.chosenLabsOr("swim").toList();
+        return designs()
+                .filter(design -> labs.contains(design.getPayload().lab())
+                        && !design.getName().endsWith(".diff"));
+    }
+
     @ParameterizedTest
-    @MethodSource("designs")
+    @MethodSource("wholeDesigns")
     void passesAllChecksInTheSandbox(SubjectSources design) throws Ungradable {
         try (IsolatedSubjects sandbox = IsolatedSubjects.start();
                 LoadedSubject subject = sandbox.load(design)) {

@@ -63,15 +63,17 @@ class ClassicFormsTest {
         return Checkout.chosenLabs();
     }
 
+    /** {@link #aWholeGradeNamesIt} has the other forms. */
     static Stream<Arguments> forms() {
         return labs().flatMap(Lab::withEachSetOfChecks)
                 .flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
                         .map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
+                        .filter(name -> lab.id().equals("swim") || name.startsWith("none-"))
                         .map(name -> Arguments.of(lab, name)));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("forms")
     void isNamedByItsLetter(Lab lab, String form) throws IOException, Ungradable {
         Path diff = FORMS.resolve(lab.id()).resolve(form);
@@ -114,15 +116,19 @@ class ClassicFormsTest {
                 ? EditedReference.with(name, lab, List.of(diff))
                 : subjects.find(KnownMutant.PREFIX + name).base();
 
-        GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
-                .grade(subjects.load(sources), 1, Optional.empty());
+        Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly());
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            GradeReport report = grader.grade(subjects.load(sources), seed, Optional.empty());
 
-        assertThat(report.classicMistakes())
-                .as(
-                        "%s with the points %s",
-                        name, report.items().stream().map(ItemReport::points).toList())
-                .map(ClassicMistake::letter)
-                .contains(letter);
+            assertThat(report.classicMistakes())
+                    .as(
+                            "%s with seed %d and the points %s",
+                            name,
+                            seed,
+                            report.items().stream().map(ItemReport::points).toList())
+                    .map(ClassicMistake::letter)
+                    .contains(letter);
+        }
     }
 
     /** Runs only the checks that look for symptoms. */

@@ -3,15 +3,13 @@ package gossipkit.grading.endtoend.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.PitMutants;
@@ -24,30 +22,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No report has {@link Contradictions} or untrue {@link Expectations}. {@code -Dlab=LAB} chooses a lab. */
-@Tag("ci")
+/**
+ * No report has {@link Contradictions} or untrue {@link Expectations}. {@code FailureRecordsOfKitTest} reads those of
+ * the written mutants. {@code -Dlab=LAB} chooses a lab.
+ */
+@Tag("weekly")
 class TruthfulReportsTest {
 
     private final Subjects subjects = new Subjects();
 
-    /** {@code FailureRecordsOfKitTest} reads the reports of all labs, since it grades every mutant anyway. */
-    @Test
-    @Tag("weekly")
-    void ofTheKnownMistakesOfOneLab() throws Ungradable {
-        Lab lab = Labs.of(System.getProperty("lab", "versions"));
-        List<CompiledSubject> mistakes = new ArrayList<>();
-        for (KnownMutant mutant : KnownMutants.of(lab, subjects.mutants().list())) {
-            mistakes.add(subjects.compile(subjects.find(mutant.argument())));
-        }
-
-        assertThat(contradictions(lab, mistakes)).isEmpty();
-    }
-
     /** Nobody chose these mistakes, so no check was written with them in mind. */
     @Test
-    @Tag("weekly")
     void ofTheMutantsThatPitMakesOfAVariant() throws Ungradable {
-        Lab lab = Labs.of(System.getProperty("lab", "sets"));
+        Lab lab = Checkout.chosenLabsOr("sets").findFirst().orElseThrow();
         CompiledSubject variant =
                 subjects.compile(Samples.right(lab, subjects.kit()).get(1));
 

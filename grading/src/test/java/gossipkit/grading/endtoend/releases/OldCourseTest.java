@@ -57,6 +57,11 @@ class OldCourseTest {
         return Release.since("1.8.0");
     }
 
+    /** For what happens after the migration, which the regrade tries with each release. */
+    static Stream<Release> oldestAndLatest() {
+        return Stream.of(new Release("1.3.0"), Release.latest());
+    }
+
     @BeforeEach
     void enterTheFolder() {
         instructor = new WorkingFolder(folder);
@@ -79,11 +84,6 @@ class OldCourseTest {
     @Test
     void tokensOfTheLatestReleaseStillShowTheBugs() throws Exception {
         itsTokensStillShowTheBugs(Release.latest());
-    }
-
-    @Test
-    void clonesOfTheLatestReleaseLoseNoPoint() throws Exception {
-        clonesGetTheBetterOfTheirPunctualAndTheirLateMark(Release.latest());
     }
 
     @ParameterizedTest
@@ -132,11 +132,10 @@ class OldCourseTest {
         assertKeepsLines("report/report.md", "| PIT on the reference ");
     }
 
-    @ParameterizedTest
-    @MethodSource("since170")
+    @Test
     @Tag("weekly")
-    void aMutationReportKeepsItsKeys(Release release) throws Exception {
-        unpack(release, "imported.zip");
+    void aMutationReportKeepsTheKeysOfTheLatestRelease() throws Exception {
+        unpack(Release.latest(), "imported.zip");
 
         assertReportKeepsItsKeys(0);
     }
@@ -297,7 +296,7 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
+    @MethodSource("oldestAndLatest")
     @Tag("weekly")
     void anUpdateOfTheLabKeepsItsScoresAndHints(Release release) throws Exception {
         unpack(release, "imported.zip");
@@ -311,11 +310,9 @@ class OldCourseTest {
     }
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
-    @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
-    @Tag("weekly")
-    void clonesGetTheBetterOfTheirPunctualAndTheirLateMark(Release release) throws Exception {
-        unpackClones(release);
+    @Test
+    void clonesGetTheBetterOfTheirPunctualAndTheirLateMark() throws Exception {
+        unpackClones(Release.latest());
         Map<String, String> best = marksIn(recorded.resolve("late"));
         marksIn(recorded.resolve("at-deadline"))
                 .forEach((learner, mark) -> best.merge(

@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
@@ -12,8 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,13 +40,17 @@ class OldLabsTest {
 
     @Test
     void aCardOfTheLatestReleaseGrades() throws Exception {
-        itsCardGrades(Release.latest());
+        assertItsCardGrades(Release.latest());
     }
 
-    @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_LABS)
+    /** {@code OldCardsTest} reads the cards of all releases. */
+    @Test
     @Tag("weekly")
-    void itsCardGrades(Release release) throws Exception {
+    void aCardOfTheFirstReleaseWithLabsGrades() throws Exception {
+        assertItsCardGrades(new Release("64d0339f"));
+    }
+
+    private void assertItsCardGrades(Release release) throws Exception {
         release.unpack("sources.zip", "cards/", folder);
 
         assertThat(kit(1, "grade mutant:last-writer-wins --all-failures"))
@@ -49,17 +58,30 @@ class OldLabsTest {
                 .containsIgnoringWhitespaces("the last writer wins (A)");
     }
 
-    @Test
-    @Tag("weekly")
-    void aNewLabOfOneReleaseVerifiesInACourse() throws Exception {
-        assertVerify(new Release("1.1.0"), "labs/waters/");
+    /** Most releases write the same new labs as the one before. */
+    static Collection<Release> withDistinctNewLabs() throws IOException {
+        Map<Map<String, String>, Release> byLabs = new LinkedHashMap<>();
+        for (Release release : Release.withLabs().toList()) {
+            Map<String, String> labs = new TreeMap<>();
+            CodeSources.contents(release.file("sources.zip"), path -> path.startsWith("labs/"))
+                    .forEach((path, bytes) -> labs.put(path, TextFile.decode(bytes)));
+            byLabs.putIfAbsent(labs, release);
+        }
+        return byLabs.values();
     }
 
     @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_LABS)
+    @MethodSource("withDistinctNewLabs")
     @Tag("weekly")
     void itsNewLabsVerifyInACourse(Release release) throws Exception {
-        assertVerify(release, "labs/");
+        CourseFolder course = new CourseFolder(release.unpack("sources.zip", "labs/", folder.resolve("course")));
+        Files.createFile(course.settings());
+
+        assertThat(course.ownLabs()).isNotEmpty();
+        for (String lab : course.ownLabs()) {
+            assertThat(kit(0, "verify --seeds 1 --course course --lab " + lab))
+                    .containsPattern("unit tests pass: \\d+ tests");
+        }
     }
 
     @Test
@@ -135,17 +157,6 @@ class OldLabsTest {
 
     private static SortedMap<String, byte[]> filesOfCourse(Path parent) throws IOException {
         return CodeSources.contents(parent.resolve("course"), path -> true);
-    }
-
-    private void assertVerify(Release release, String labs) throws Exception {
-        CourseFolder course = new CourseFolder(release.unpack("sources.zip", labs, folder.resolve("course")));
-        Files.createFile(course.settings());
-
-        assertThat(course.ownLabs()).isNotEmpty();
-        for (String lab : course.ownLabs()) {
-            assertThat(kit(0, "verify --seeds 1 --course course --lab " + lab))
-                    .containsPattern("unit tests pass: \\d+ tests");
-        }
     }
 
     private String kit(int status, String line) throws Exception {

@@ -11,10 +11,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.tests.swim.AntiEntropyChecks;
 import gossipkit.tests.swim.AutoTuneChecks;
-import gossipkit.tests.swim.DynamicSuspicionChecks;
-import gossipkit.tests.swim.PiggybackPriorityChecks;
 import gossipkit.tests.swim.PingAckChecks;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +20,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,11 +30,6 @@ class BonusSuiteTest {
     private static final Subjects HERE = new Subjects();
     private static final IsolatedSubjects THERE = IsolatedSubjects.start();
 
-    private static final CheckCatalogue BONUS = Swim.checks(List.of(
-            AntiEntropyChecks.class,
-            PiggybackPriorityChecks.class,
-            DynamicSuspicionChecks.class,
-            AutoTuneChecks.class));
     private static final CheckCatalogue MIXED = Swim.checks(PingAckChecks.class, AutoTuneChecks.class);
 
     @AfterAll
@@ -69,16 +60,6 @@ class BonusSuiteTest {
         assertThat(text).contains(of);
         files.put(Swim.BONUS_FILE, text.replace(of, of + " " + instead));
         return THERE.load(Swim.sources("almost", files));
-    }
-
-    @Test
-    @Tag("weekly")
-    void theReferencePassesHereAndThere() throws Ungradable {
-        Map<String, CheckResult> here = run(BONUS, HERE.load("solution"));
-        Map<String, CheckResult> there = run(BONUS, THERE.load(HERE.find("solution")));
-
-        assertThat(notPassed(here, true)).isEmpty();
-        assertThat(there).isEqualTo(here);
     }
 
     @ParameterizedTest

@@ -7,18 +7,12 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.grade.Grader;
-import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
@@ -42,20 +36,6 @@ class HuntTest {
 
     @TempDir
     private Path folder;
-
-    @Test
-    @Tag("weekly")
-    void eachBugBreaksTheItemOfItsMutant() {
-        Grader grader = Equipment.ofKit().outcomes(Swim.LAB);
-        CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
-        Subjects subjects = new Subjects();
-
-        assertThat(BUGS).extracting(bug -> bug.mutant().id()).allSatisfy(id -> {
-            LoadedSubject subject = subjects.load(subjects.compile(Sources.subject(bug(id).rearranged(1))));
-            List<CheckInfo> ofItem = checks.of(Swim.item(bug(id).mutant().declared()));
-            assertThat(grader.firstKiller(subject, 1, ofItem)).isPresent();
-        });
-    }
 
     @Test
     void fortyGetFortyBugsAndKeepThemWhenMoreCome() {

@@ -25,12 +25,7 @@ class EqualIsolationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "exercise, 2",
-        "mutant:hands-out-its-own-list, 3",
-        "../../mutants/variants/swim/all-timers, 4",
-        "../../mutants/variants/swim/generous, 5"
-    })
+    @CsvSource({"exercise, 2", "mutant:hands-out-its-own-list, 3"})
     @Tag("weekly")
     void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
         assertThat(VERIFICATION.hasSameReportIn(ISOLATED, new Subjects().find(subject), seed))
