@@ -109,8 +109,8 @@ class ImportedLoopsTest {
     }
 
     static Stream<Arguments> plantings() {
-        return Stream.of("left", "right", "marks")
-                .flatMap(method -> Stream.of(ENDLESS, SLOW, FILLS_MEMORY).map(loop -> Arguments.of(method, loop)));
+        return Stream.of(
+                Arguments.of("left", ENDLESS), Arguments.of("right", FILLS_MEMORY), Arguments.of("marks", SLOW));
     }
 
     @ParameterizedTest

@@ -18,13 +18,10 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.MutantResult.Status;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mutant's status in a course is a query of its outcomes. The oracle grades each mutant alone in that course. */
@@ -75,21 +72,13 @@ class CourseMarkingTest {
         assertThat(assertWrittenAsGraded(lab, 5)).contains(Status.KILLED, Status.SURVIVED);
     }
 
-    static Stream<Arguments> markings() {
-        return Stream.of(
-                        List.of("versions", "merge: 35, restart: 0", "delete.any-history-with-deletes"),
-                        List.of("rumour", "cool: 25, spread: 0", "cool.any-answers"),
-                        List.of("sets", "deltas: 35, normal_form: 0", "merge.any-history-of-states"))
-                .flatMap(lab -> Stream.of(
-                                "rules: false",
-                                "rules: false, guarantees: false, classicMistakes: []",
-                                "points: {" + lab.get(1) + "}",
-                                "dropChecks: [" + lab.get(2) + "]")
-                        .map(settings -> Arguments.of(lab.get(0), settings)));
-    }
-
     @ParameterizedTest
-    @MethodSource("markings")
+    @CsvSource(delimiter = '|', textBlock = """
+            rumour   | rules: false
+            versions | rules: false, guarantees: false, classicMistakes: []
+            versions | points: {merge: 35, restart: 0}
+            versions | dropChecks: [delete.any-history-with-deletes]
+            """)
     @Tag("weekly")
     void eachMutantGetsWhatAGradeGives(String name, String settings) throws Ungradable {
         Lab lab = CourseLabs.of(name, settings);

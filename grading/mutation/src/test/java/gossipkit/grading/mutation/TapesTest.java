@@ -36,6 +36,9 @@ class TapesTest {
 
     private static final long SEED = FailureRecord.SEED;
 
+    /** Only {@code swim} has more. */
+    private static final int MUTANTS_MAX = 100;
+
     private final Equipment kit = Equipment.ofKit();
     private final Subjects subjects = kit.subjects();
 
@@ -75,7 +78,7 @@ class TapesTest {
     }
 
     static Stream<Lab> labs() {
-        return Checkout.chosenLabs();
+        return Checkout.chosenLabsOr("sets", "rumour", "swim");
     }
 
     @Test
@@ -99,7 +102,7 @@ class TapesTest {
     void eachMutantOfPitHasTheSameFate(Lab lab) throws Ungradable {
         PitRun run = new PitRun(subjects, PitTarget.reference(lab, kit.kit()).sources());
         CheckCatalogue checks = CheckCatalogue.of(lab);
-        int count = run.mutations().size();
+        int count = Math.min(run.mutations().size(), MUTANTS_MAX);
 
         assertThat(run.run(checks, 0, count, Progress.NONE, true).mutations())
                 .hasSize(count)

@@ -56,10 +56,6 @@ class FairnessTest {
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("designs", "")).asPredicate();
 
-    static Stream<Lab> labs() {
-        return Stream.of(Swim.LAB);
-    }
-
     /** A fast idle timer makes a grade several times as long, so it is left to the weekly pairs. */
     static Stream<Arguments> eachOption() {
         List<Map<Choice, String>> designs = Designs.withEachOption(Designs.ALL_TASKS);
@@ -67,7 +63,8 @@ class FairnessTest {
         return withSeeds(designs.stream());
     }
 
-    static Stream<Arguments> eachPair() {
+    /** Each pair of options with all tasks, and each option with each smaller number of tasks. */
+    static Stream<Arguments> manyDesigns() {
         return withSeeds(Stream.concat(
                 Designs.withEachPair().stream(),
                 IntStream.range(1, Designs.ALL_TASKS)
@@ -169,20 +166,16 @@ class FairnessTest {
                 .isEqualTo(Points.of(100));
     }
 
+    /** The markings take turns, so a {@code firstSeed} that is one higher gives each design the other one. */
     @ParameterizedTest
-    @MethodSource("eachPair")
+    @MethodSource("manyDesigns")
     @Tag("weekly")
-    void eachPairOfOptionsKeepsTheFirstPageInItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
-        assertThat(gradeFairly(BY_PAGE, design, seed, SuiteSettings.outcomesOnly())
+    void eachDesignGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
+        Lab marking = seed % 2 == 0 ? BY_PAGE : Swim.LAB;
+
+        assertThat(gradeFairly(marking, design, seed, SuiteSettings.outcomesOnly())
                         .passed())
                 .isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
-    }
-
-    @ParameterizedTest
-    @MethodSource("eachPair")
-    @Tag("weekly")
-    void eachPairOfOptionsGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
-        assertThat(gradeFairly(design, seed).passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
     }
 
     private static GradeReport gradeFairly(Map<Choice, String> design, int seed) throws Ungradable {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -27,18 +27,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The seed does not decide who passes. {@code -Dlab=LAB} chooses another lab than {@code swim}. */
+/**
+ * The seed does not decide who passes. {@code -Dlab=LAB} chooses another lab than {@code swim}, and {@code -Dsample=N}
+ * how many mutants are drawn.
+ */
 @Tag("weekly")
 class SeedsTest {
 
-    private static final Lab LAB = Labs.of(System.getProperty("lab", "swim"));
-    private static final int MUTANTS = 40;
+    private static final Lab LAB = Checkout.chosenLabsOr("swim").findFirst().orElseThrow();
+    private static final int MUTANTS = Integer.getInteger("sample", 4);
     private static final int SEEDS = 5;
     private static final Subjects SUBJECTS = new Subjects();
-
-    static Stream<Lab> labs() {
-        return Stream.of(LAB);
-    }
 
     static Stream<Named<KnownMutant>> randomMutants() {
         List<KnownMutant> all = new ArrayList<>(

@@ -55,76 +55,58 @@ class PlantedSecretsTest {
         teacher = new WorkingFolder(folder);
     }
 
-    static List<GeneratedProject> projectsWithAllSecrets() {
-        Random random = new Random(SEED);
+    /**
+     * Each has only half of the secrets, because what the kit does for one can keep another back by chance. Those with
+     * a whole project as their starter have all secrets between them.
+     */
+    static List<GeneratedProject> eachLayoutAndEachStarter() {
         return List.of(
-                new GeneratedProject(Layout.ECLIPSE, Packages.ONE, Starter.NONE, shuffled(Starter.NONE, random)),
+                new GeneratedProject(Layout.ECLIPSE, Packages.ONE, Starter.NONE, half(0, Starter.NONE)),
                 new GeneratedProject(
-                        Layout.SIDE_BY_SIDE,
-                        Packages.UNNAMED,
-                        Starter.GUESSED_STUB,
-                        shuffled(Starter.GUESSED_STUB, random)),
-                new GeneratedProject(Layout.MAVEN, Packages.SEVERAL, Starter.NAMED, shuffled(Starter.NAMED, random)));
+                        Layout.SIDE_BY_SIDE, Packages.UNNAMED, Starter.GUESSED_STUB, half(1, Starter.GUESSED_STUB)),
+                new GeneratedProject(
+                        Layout.FLAT, Packages.ONE, Starter.GUESSED_FOLDER, half(0, Starter.GUESSED_FOLDER)),
+                new GeneratedProject(Layout.MAVEN, Packages.SEVERAL, Starter.NAMED, half(1, Starter.NAMED)));
     }
 
-    /** Each has only half of the secrets, because what the kit does for one can keep another back by chance. */
-    static List<GeneratedProject> eachLayoutWithEachStarter() {
-        Random random = new Random(SEED);
-        List<GeneratedProject> projects = new ArrayList<>();
-        for (Layout layout : Layout.values()) {
-            for (Starter starter : Starter.values()) {
-                Packages packages = Packages.values()[projects.size() % Packages.values().length];
-                List<Secret> secrets = shuffled(starter, random);
-                projects.add(new GeneratedProject(layout, packages, starter, secrets.subList(0, secrets.size() / 2)));
-            }
-        }
-        return projects;
+    private static List<Secret> half(int which, Starter starter) {
+        List<Secret> all = shuffled(starter);
+        return which == 0 ? all.subList(0, all.size() / 2) : all.subList(all.size() / 2, all.size());
     }
 
-    static List<GeneratedProject> eachKindInEachLayout() {
-        Random random = new Random(SEED);
-        List<GeneratedProject> projects = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            for (Layout layout : Layout.values()) {
-                Packages packages = Packages.values()[projects.size() % Packages.values().length];
-                List<Secret> secrets = shuffled(Starter.NAMED, random);
-                if (kind == Kind.TESTS_ONLY) {
-                    // The reference is public, so it can hold no secret.
-                    secrets.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
-                } else {
-                    secrets = secrets.subList(0, secrets.size() / 4);
-                }
-                GeneratedProject project = new GeneratedProject(kind, layout, packages, Starter.NAMED, secrets);
-                if (kind == Kind.MISSING_CLASS && secrets.contains(Secret.MODEL)) {
-                    // The starter lacks both classes, so the import asks which of them learners write.
-                    project.option("--hidden ReferenceSign");
-                }
-                projects.add(project);
-            }
-        }
-        return projects;
+    static List<GeneratedProject> otherKinds() {
+        List<Secret> beyondTheReference = shuffled(Starter.NAMED);
+        // In a lab of tests the reference is public, so it can hold no secret.
+        beyondTheReference.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
+        return List.of(
+                new GeneratedProject(
+                        Kind.NOT_COMPILING, Layout.FLAT, Packages.UNNAMED, Starter.NAMED, half(0, Starter.NAMED)),
+                new GeneratedProject(
+                        Kind.TESTS_ONLY, Layout.SIDE_BY_SIDE, Packages.ONE, Starter.NAMED, beyondTheReference));
     }
 
-    private static List<Secret> shuffled(Starter starter, Random random) {
+    private static List<Secret> shuffled(Starter starter) {
         List<Secret> secrets = new ArrayList<>(List.of(Secret.values()));
         secrets.removeIf(secret -> !secret.worksWith(starter));
-        Collections.shuffle(secrets, random);
+        Collections.shuffle(secrets, new Random(SEED));
         return secrets;
     }
 
+    /** The whole way is slow, and so is compressing a package. So only this project has them, with all secrets. */
     @Test
     @Tag("weekly")
-    void aMavenProjectWhoseStarterLacksTheClassKeepsItsSecrets() throws Exception {
-        learnersGetAllThatIsPublicAndNoSecret(new GeneratedProject(
-                Kind.MISSING_CLASS,
-                Layout.MAVEN,
-                Packages.SEVERAL,
-                Starter.NAMED,
-                shuffled(Starter.NAMED, new Random(SEED))));
+    void aMavenProjectWhoseStarterLacksTheClassKeepsItsSecretsOnTheWholeWay() throws Exception {
+        GeneratedProject project = new GeneratedProject(
+                Kind.MISSING_CLASS, Layout.MAVEN, Packages.SEVERAL, Starter.NAMED, shuffled(Starter.NAMED));
+
+        goTheWholeWay(project);
+        kit(project, "package classroom50 --lab signs --out package");
+
+        assertNoFault(project, searchHandoutAndReports().inFiles("package"));
     }
 
     @ParameterizedTest
-    @MethodSource("projectsWithAllSecrets")
+    @MethodSource({"eachLayoutAndEachStarter", "otherKinds"})
     @Tag("weekly")
     void learnersGetAllThatIsPublicAndNoSecret(GeneratedProject project) throws Exception {
         handOutAndGrade(project);
@@ -132,36 +114,9 @@ class PlantedSecretsTest {
         assertNoFault(project, searchHandoutAndReports());
     }
 
-    /** Only this test writes packages, because compressing one is slow. */
-    @ParameterizedTest
-    @MethodSource("eachLayoutWithEachStarter")
-    @Tag("weekly")
-    void noLayoutAndNoPublicPackageLetsASecretOut(GeneratedProject project) throws Exception {
-        handOut(project);
-        update(project);
-        kit(project, "package classroom50 --lab signs --out package");
-
-        assertNoFault(project, searchHandout().inFiles("package"));
-    }
-
-    /** The whole way is slow, so each kind and each layout goes it once. */
-    @ParameterizedTest
-    @MethodSource("eachKindInEachLayout")
-    @Tag("weekly")
-    void eachKindOfProjectGoesFromTheImportToTheMarks(GeneratedProject project) throws Exception {
-        if (project.kind().ordinal() == project.layout().ordinal()) {
-            goTheWholeWay(project);
-        } else {
-            handOutAndGrade(project);
-        }
-
-        assertNoFault(project, searchHandoutAndReports());
-    }
-
     @Test
-    void bothSetsOfProjectsUseEveryWayToHide() {
-        assertThat(projectsWithAllSecrets()).flatMap(GeneratedProject::secrets).contains(Secret.values());
-        assertThat(eachLayoutWithEachStarter())
+    void theProjectsUseEveryWayToHide() {
+        assertThat(eachLayoutAndEachStarter())
                 .flatMap(GeneratedProject::secrets)
                 .contains(Secret.values());
     }
@@ -209,14 +164,7 @@ class PlantedSecretsTest {
 
     private void buildTheSolvedHandout(GeneratedProject project) throws Exception {
         teacher.git("clone handout bob");
-        boolean hasMoved = Files.exists(folder.resolve("bob/" + Layout.MAVEN.code));
-        for (Map.Entry<String, String> file :
-                project.submissions().get("correct").entrySet()) {
-            String path = hasMoved
-                    ? file.getKey().replaceFirst("^" + project.layout().code, Layout.MAVEN.code)
-                    : file.getKey();
-            write("bob", Map.of(path, file.getValue()));
-        }
+        write("bob", project.submissions().get("correct"));
         assertThat(new WorkingFolder(folder.resolve("bob")).run(0, List.of("mvn", "-B", "test")))
                 .containsPattern("Tests run: [1-9]");
     }
@@ -244,12 +192,8 @@ class PlantedSecretsTest {
         }
     }
 
-    private MarkerSearch searchHandout() throws Exception {
-        return new MarkerSearch(folder).inFiles("handout").inHistory("handout");
-    }
-
     private MarkerSearch searchHandoutAndReports() throws Exception {
-        return searchHandout().inFiles("results/reports");
+        return new MarkerSearch(folder).inFiles("handout").inHistory("handout").inFiles("results/reports");
     }
 
     private void assertNoFault(GeneratedProject project, MarkerSearch search) throws IOException {

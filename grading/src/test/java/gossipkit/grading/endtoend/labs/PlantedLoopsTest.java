@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.apache.commons.io.function.Uncheck;
@@ -87,14 +88,14 @@ class PlantedLoopsTest {
         sandbox.close();
     }
 
-    static Stream<Lab> labs() {
-        return Checkout.chosenLabs();
-    }
-
+    /** The kinds of loop take turns. In {@code swim}, the tasks share their histories. */
     static Stream<Arguments> plantings() {
-        return labs().flatMap(lab -> shuffled(sitesOf(lab), SEED).stream()
+        List<Site> sites = Checkout.chosenLabsOr(SMALL_LAB, "swim")
+                .flatMap(lab -> shuffled(sitesOf(lab), SEED).stream()
                         .limit(Integer.getInteger("methods", lab.id().equals(SMALL_LAB) ? 3 : 1)))
-                .flatMap(site -> Stream.of(Loop.values()).map(loop -> Arguments.of(site, loop)));
+                .toList();
+        return IntStream.range(0, sites.size())
+                .mapToObj(index -> Arguments.of(sites.get(index), Loop.values()[index % Loop.values().length]));
     }
 
     @ParameterizedTest

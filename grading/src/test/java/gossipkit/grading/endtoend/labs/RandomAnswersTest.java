@@ -8,7 +8,6 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
@@ -21,7 +20,6 @@ import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,10 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RandomAnswersTest {
 
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());
-
-    static Stream<Lab> labs() {
-        return Stream.of(Swim.LAB);
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 30, 300, 3_000})

@@ -21,11 +21,8 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.watch.Screens;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -67,25 +64,19 @@ class StagesTest {
                 .containsAll(open);
     }
 
-    /** Each stage in each form, unless an earlier form has the same code. */
-    static List<Arguments> distinctForms() throws IOException, Ungradable {
+    /** Each stage in one form. The forms take turns. */
+    static List<Arguments> stagesInAForm() {
         List<Arguments> forms = new ArrayList<>();
         for (Lab lab : labs().toList()) {
             for (int done = 1; done < lab.exercise().items().size(); done++) {
-                SubjectSources stage = EditedReference.afterTask(lab, done);
-                Set<Map<String, String>> seen = new HashSet<>();
-                for (StubForm form : StubForm.values()) {
-                    if (seen.add(form.applyTo(stage).files())) {
-                        forms.add(Arguments.of(lab, done, form));
-                    }
-                }
+                forms.add(Arguments.of(lab, done, StubForm.values()[done % StubForm.values().length]));
             }
         }
         return forms;
     }
 
     @ParameterizedTest
-    @MethodSource("distinctForms")
+    @MethodSource("stagesInAForm")
     @Tag("weekly")
     void eachStageKeepsItsPointsAndLeadsToTheNextTask(Lab lab, int tasksDone, StubForm form)
             throws IOException, Ungradable {

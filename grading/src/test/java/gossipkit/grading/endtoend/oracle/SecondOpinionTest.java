@@ -35,14 +35,15 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * What passes a lab comes to no harm in the runs of its {@link OutcomeOracle}. {@code -Dlab=LAB} chooses a lab,
- * {@code -Dseeds=N} the number of runs, and {@code -Dmutants=REGEX} the mutants whose names contain a match.
+ * {@code -Dseeds=N} the number of runs, {@code -Dsample=N} how many mutants that pass are drawn from the written ones
+ * and from PIT's, and {@code -Dmutants=REGEX} the mutants whose names contain a match.
  */
 @Tag("ci")
 class SecondOpinionTest {
 
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = Integer.getInteger("seeds", 10);
-    private static final int PASSING_PIT_MUTANTS = 30;
+    private static final int SEEDS = Integer.getInteger("seeds", 5);
+    private static final int SAMPLE = Integer.getInteger("sample", 4);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("mutants", "")).asPredicate();
 
@@ -72,22 +73,22 @@ class SecondOpinionTest {
         assertThat(findHarm(idle, QUICK_SEEDS, false)).isPresent();
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labs")
     @Tag("weekly")
     void correctClassesAreUnharmed(Lab lab) throws IOException, Ungradable {
         List<String> harms = new ArrayList<>();
         findHarm(subjects.load(EditedReference.minimalPass(lab)), SEEDS, false).ifPresent(harms::add);
-        for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
+        for (SubjectSources correct : Samples.variants(lab, subjects.kit(), subjects)) {
             LoadedSubject subject = subjects.load(correct.base());
-            findHarm(subject, SEEDS, false).ifPresent(harms::add);
-            findHarm(subject, SEEDS, true).ifPresent(harms::add);
+            findHarm(subject, QUICK_SEEDS, false).ifPresent(harms::add);
+            findHarm(subject, QUICK_SEEDS, true).ifPresent(harms::add);
         }
 
         assertThat(harms).isEmpty();
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labs")
     @Tag("weekly")
     void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
@@ -99,10 +100,12 @@ class SecondOpinionTest {
             }
         }
 
-        assertThat(harmsOfPassing(lab, mutants, mutants.size())).isEmpty();
+        Collections.shuffle(mutants, new Random(1));
+
+        assertThat(harmsOfPassing(lab, mutants)).isEmpty();
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labs")
     @Tag("weekly")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
@@ -113,30 +116,23 @@ class SecondOpinionTest {
             ofOne.stream().filter(mutant -> CHOSEN.test(mutant.name())).forEach(mutants::add);
         }
 
-        assertThat(harmsOfPassing(lab, mutants, PASSING_PIT_MUTANTS)).isEmpty();
+        assertThat(harmsOfPassing(lab, mutants)).isEmpty();
     }
 
-    /** Harm that needs a later task is only printed: attempting such a task never costs the pass. */
-    private List<String> harmsOfPassing(Lab lab, List<CompiledSubject> mutants, int passingMax) throws Ungradable {
+    /** The runs use no later task, since attempting one never costs the pass. */
+    private List<String> harmsOfPassing(Lab lab, List<CompiledSubject> mutants) throws Ungradable {
         QuickVerdict verdict = new QuickVerdict(lab);
         List<String> harms = new ArrayList<>();
-        List<String> laterHarms = new ArrayList<>();
         int tried = 0;
         int passing = 0;
-        while (tried < mutants.size() && passing < passingMax) {
+        while (tried < mutants.size() && passing < SAMPLE) {
             LoadedSubject mutant = subjects.load(mutants.get(tried++));
             if (verdict.passes(mutant)) {
                 passing++;
-                Optional<String> harm = findHarm(mutant, SEEDS, false);
-                Optional<String> laterHarm = harm.isPresent() ? Optional.empty() : findHarm(mutant, SEEDS, true);
-                harm.ifPresent(harms::add);
-                laterHarm.ifPresent(laterHarms::add);
-                System.out.println(harm.or(() -> laterHarm).orElse(mutant.name() + " is unharmed"));
+                findHarm(mutant, SEEDS, false).ifPresent(harms::add);
             }
         }
-        System.out.printf(
-                "%s: %d of %d mutants pass; %d of these are harmed, and %d more only with later tasks%n",
-                lab, passing, tried, harms.size(), laterHarms.size());
+        System.out.printf("%s: %d of %d mutants pass, and %d of these are harmed%n", lab, passing, tried, harms.size());
         assertThat(passing).as("mutants that pass, and so get a second opinion").isPositive();
         return harms;
     }

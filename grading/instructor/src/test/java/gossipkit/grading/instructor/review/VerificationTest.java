@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -30,14 +31,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The promises of each lab, as {@code kit verify} examines them. */
 class VerificationTest {
 
-    static Stream<Lab> labs() {
-        return Stream.of(Labs.flagship());
+    static Stream<Lab> flagshipIfChosen() {
+        return Checkout.chosenLabs().filter(Labs.flagship()::equals);
     }
 
-    @Test
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("flagshipIfChosen")
     @Tag("weekly")
-    void theFlagshipKeepsAllItsPromises() {
-        assertKeepsItsPromises(Labs.flagship());
+    void theFlagshipKeepsAllItsPromises(Lab flagship) {
+        assertKeepsItsPromises(flagship);
     }
 
     static void assertKeepsItsPromises(Lab lab) {

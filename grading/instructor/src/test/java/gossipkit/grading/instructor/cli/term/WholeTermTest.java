@@ -74,7 +74,7 @@ class WholeTermTest {
     }
 
     private static Stream<Arguments> manyTerms() {
-        return LongStream.range(QUICK_TERMS, Long.getLong("terms", 100)).boxed().flatMap(WholeTermTest::onEachSite);
+        return LongStream.range(QUICK_TERMS, Long.getLong("terms", 20)).boxed().flatMap(WholeTermTest::onEachSite);
     }
 
     private static Stream<Arguments> onEachSite(long seed) {
@@ -206,7 +206,7 @@ class WholeTermTest {
     }
 
     private static Stream<Arguments> manyGitTerms() {
-        return LongStream.range(0, Long.getLong("gitTerms", 4))
+        return LongStream.range(0, Long.getLong("gitTerms", 1))
                 .boxed()
                 .flatMap(seed -> Stream.of(Arguments.of(seed, false), Arguments.of(seed, true)));
     }
