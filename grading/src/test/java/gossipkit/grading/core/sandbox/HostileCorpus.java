@@ -3,7 +3,6 @@ package gossipkit.grading.core.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -66,11 +65,6 @@ abstract class HostileCorpus {
 
     /** Prepares the place where the entries run. */
     abstract IsolatedSubjects start(Path folder) throws Exception;
-
-    /** What the entries are compiled for. */
-    JavaRelease release() {
-        return JavaRelease.DEFAULT;
-    }
 
     IsolatedSubjects subjects() {
         return subjects;
@@ -162,7 +156,7 @@ abstract class HostileCorpus {
     }
 
     private GradeReport graded(Grader grader, Entry entry) {
-        try (LoadedSubject loaded = subjects.load(Swim.inJava(release(), entry.sources(KIT, server.getLocalPort())))) {
+        try (LoadedSubject loaded = subjects.load(entry.sources(KIT, server.getLocalPort()))) {
             return grader.grade(loaded, SEED, entry.item());
         } catch (Ungradable why) {
             return grader.ungradable(why, subjects.isolation(), SEED, entry.item());

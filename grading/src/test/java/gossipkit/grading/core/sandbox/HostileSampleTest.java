@@ -27,14 +27,16 @@ class HostileSampleTest extends HostileCorpus {
     }
 
     /** These are quick, so none has to wait for the weekly run. */
-    Stream<Entry> otherForbiddenEntries() throws IOException {
-        return Entry.all().stream()
-                .filter(entry -> !entry.isSample() && entry.verdicts().contains(Verdict.FORBIDDEN));
+    Stream<Entry> quickEntries() throws IOException {
+        return Stream.concat(
+                Entry.all().stream()
+                        .filter(entry -> !entry.isSample() && entry.verdicts().contains(Verdict.FORBIDDEN)),
+                Entry.in(Entry.FOLDER.resolveSibling("hostile-25")).stream());
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("otherForbiddenEntries")
-    void forbiddenCodeIsRefused(Entry entry) {
+    @MethodSource("quickEntries")
+    void forbiddenCodeAndNewApisGetTheirVerdicts(Entry entry) {
         itGetsItsVerdict(entry);
     }
 

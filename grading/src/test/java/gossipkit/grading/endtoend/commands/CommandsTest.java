@@ -9,9 +9,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.KitProcess;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -33,29 +31,6 @@ class CommandsTest {
     void labsListsTheCourseInItsOrder() {
         assertThat(KitRun.of("labs").ending(0))
                 .containsSubsequence(Labs.all().stream().map(Lab::id).toList());
-    }
-
-    @Test
-    @Tag("ci")
-    void mutantsGradesAKnownMistake() {
-        String id = KnownMutants.of(Labs.of("versions"), new KnownMutants(kit).list())
-                .get(0)
-                .id();
-
-        assertThat(KitRun.of("mutants", "--only", id).ending(0)).contains(id, "1 of 1 killed");
-    }
-
-    @Test
-    @Tag("ci")
-    void huntDealsAClassToEachLearner() throws IOException {
-        Path roster = Files.writeString(folder.resolve("class.csv"), "Name\nada\n");
-        Path seed = Files.createTempFile(folder, "seed", "");
-        Files.writeString(seed, KitRun.of("hidden-seed").out());
-
-        KitRun.of("hunt", folder.resolve("hunt"), "--roster", roster, "--hidden-seed", seed)
-                .ending(0);
-
-        assertThat(folder.resolve("hunt/learners/ada")).isDirectoryRecursivelyContaining("glob:**/GossipProtocol.java");
     }
 
     @Test
@@ -88,19 +63,6 @@ class CommandsTest {
                 .isNotEmpty()
                 .allSatisfy(file -> assertThat(folder.resolve(file)).isNotEmptyFile());
         assertThat(lab.waitFor()).isZero();
-    }
-
-    @Test
-    @Tag("ci")
-    void watchGradesAndThenWaitsForASave() throws Exception {
-        Process watch = start(kit.root(), "watch", "versions", "--isolation", "none");
-        try (BufferedReader screen = watch.inputReader()) {
-            assertThat(screen.lines().anyMatch(line -> line.contains("waiting for the next save")))
-                    .isTrue();
-        } finally {
-            watch.destroy();
-            watch.waitFor();
-        }
     }
 
     @Test

@@ -155,27 +155,23 @@ class FairnessTest {
     @ParameterizedTest
     @MethodSource("eachOption")
     void eachOptionGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
-        assertThat(gradeFairly(design, seed).score()).isEqualTo(Points.of(100));
-    }
-
-    @ParameterizedTest
-    @MethodSource("eachOption")
-    void eachOptionKeepsTheFirstPage(Map<Choice, String> design, int seed) throws Ungradable {
-        assertThat(gradeFairly(BY_PAGE, design, seed, SuiteSettings.outcomesOnly())
+        assertThat(gradeFairly(markingOf(seed), design, seed, SuiteSettings.outcomesOnly())
                         .score())
                 .isEqualTo(Points.of(100));
     }
 
-    /** The markings take turns, so a {@code firstSeed} that is one higher gives each design the other one. */
     @ParameterizedTest
     @MethodSource("manyDesigns")
     @Tag("weekly")
     void eachDesignGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
-        Lab marking = seed % 2 == 0 ? BY_PAGE : Swim.LAB;
-
-        assertThat(gradeFairly(marking, design, seed, SuiteSettings.outcomesOnly())
+        assertThat(gradeFairly(markingOf(seed), design, seed, SuiteSettings.outcomesOnly())
                         .passed())
                 .isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
+    }
+
+    /** The markings take turns, so a {@code firstSeed} that is one higher gives each design the other one. */
+    private static Lab markingOf(int seed) {
+        return seed % 2 == 0 ? BY_PAGE : Swim.LAB;
     }
 
     private static GradeReport gradeFairly(Map<Choice, String> design, int seed) throws Ungradable {

@@ -17,20 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nobody passes with one of the classic mistakes. */
+/** Nobody passes with one of the classic mistakes. {@link ClassicFormsTest} grades each of their forms. */
 class ClassicMistakesTest {
 
     private final CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
 
     @ParameterizedTest
-    @CsvSource({
-        "no-indirect-probe, A",
-        "no-incarnation-bump, B",
-        "no-suspect-state, C",
-        "unbounded-fanout, D",
-        "unbounded-piggyback, E",
-        "timeout-ignores-the-ack, F"
-    })
+    @CsvSource({"no-incarnation-bump, B", "timeout-ignores-the-ack, F"})
     @Tag("ci")
     void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
         Subjects subjects = new Subjects(KitFolder.find());

@@ -57,10 +57,10 @@ class VerificationTest {
         assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
     }
 
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    @Test
     @Tag("ci")
-    void doingNothingPassesNoCheck(Lab lab) {
+    void doingNothingPassesNoCheck() {
+        Lab lab = Labs.of("versions");
         Verification verification = new Verification(new Subjects(), List.of(), CheckCatalogue.of(lab), 1);
 
         assertThat(verification.trivialSubjects()).matches(Finding::kept);

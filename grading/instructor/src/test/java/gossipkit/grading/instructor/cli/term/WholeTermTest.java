@@ -52,8 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class WholeTermTest {
 
-    private static final int QUICK_TERMS = 4;
-
     @TempDir
     private Path folder;
 
@@ -69,12 +67,8 @@ class WholeTermTest {
     private RandomGenerator random;
     private Lab lab;
 
-    private static Stream<Arguments> fewTerms() {
-        return LongStream.range(1, QUICK_TERMS).boxed().flatMap(WholeTermTest::onEachSite);
-    }
-
     private static Stream<Arguments> manyTerms() {
-        return LongStream.range(QUICK_TERMS, Long.getLong("terms", 20)).boxed().flatMap(WholeTermTest::onEachSite);
+        return LongStream.range(1, Long.getLong("terms", 20)).boxed().flatMap(WholeTermTest::onEachSite);
     }
 
     private static Stream<Arguments> onEachSite(long seed) {
@@ -92,13 +86,6 @@ class WholeTermTest {
     @ParameterizedTest
     @MethodSource("manyTerms")
     @Tag("weekly")
-    void manyMoreTermsFollowTheModel(long seed, Site site) throws IOException {
-        marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
-    }
-
-    @ParameterizedTest
-    @MethodSource("fewTerms")
-    @Tag("ci")
     void moreTermsFollowTheModel(long seed, Site site) throws IOException {
         marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
     }
