@@ -1,10 +1,7 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.core.base.UsageError;
-import java.nio.file.Path;
-
 /** A diff that is not what the catalogue asks of it: said in one line, without the diff's name. */
-final class BrokenMutant extends RuntimeException {
+public final class BrokenMutant extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -21,14 +18,9 @@ final class BrokenMutant extends RuntimeException {
         this.lineStart = lineStart;
     }
 
-    /** The same for a file with that text, with the line if one is to blame. */
-    UsageError in(Path file, String text) {
-        int last = text.lines().map(line -> line.startsWith(lineStart)).toList().lastIndexOf(true);
-        return new UsageError(file.toString(), lineStart.isEmpty() ? 0 : last + 1, getMessage());
-    }
-
-    /** The same for the user, who has to know which diff it is. */
-    UsageError in(String id) {
-        return new UsageError(id + MutantCatalogue.EXTENSION, 0, getMessage());
+    /** The number of the line to blame in the text of the diff, or 0 if there is none. */
+    public int lineIn(String diff) {
+        int last = diff.lines().map(line -> line.startsWith(lineStart)).toList().lastIndexOf(true);
+        return lineStart.isEmpty() ? 0 : last + 1;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** Makes a diff out of an edited copy of the reference. */
-final class DiffText {
+public final class DiffText {
 
     private static final int CONTEXT_MIN = 2;
     private static final int CONTEXT_MAX = 12;
@@ -21,7 +21,7 @@ final class DiffText {
      * @param header what it says about itself
      * @throws BrokenMutant if the header is not complete, nothing or too much is changed, or files come or go
      */
-    static String of(
+    public static String of(
             String id, List<String> header, SortedMap<String, String> reference, SortedMap<String, String> edited) {
         MutantHeader.parse(id, header);
         if (!edited.keySet().equals(reference.keySet())) {

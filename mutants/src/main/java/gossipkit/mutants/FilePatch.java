@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param head the two lines that name the file
  * @param hunks what is changed there
  */
-record FilePatch(List<String> head, List<Hunk> hunks) {
+public record FilePatch(List<String> head, List<Hunk> hunks) {
 
     private static final Pattern HUNK = Pattern.compile("@@ -\\d+(?:,(\\d+))? \\+\\d+(?:,(\\d+))? @@.*");
 
@@ -91,6 +91,12 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
             hunk.apply(lines, theOnlyPlace(hunk.before(), lines));
         }
         return String.join("\n", lines);
+    }
+
+    /** The files after the diff, which needs no mutant's header. Throws unless each hunk fits exactly one place. */
+    public static SortedMap<String, String> applyAll(String diff, SortedMap<String, String> files) {
+        return applyAll(
+                DiffParts.of(diff).files().stream().map(FilePatch::parse).toList(), files);
     }
 
     /** @throws BrokenMutant if a hunk does not fit in exactly one place, or nothing changes */

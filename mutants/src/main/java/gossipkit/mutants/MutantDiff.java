@@ -9,7 +9,7 @@ import java.util.SortedMap;
  * @param header what it says about itself
  * @param patches what it changes, file by file
  */
-record MutantDiff(MutantHeader header, List<FilePatch> patches) {
+public record MutantDiff(MutantHeader header, List<FilePatch> patches) {
 
     /** A mistake is one thing: a diff with more hunks than this holds several, or code around it. */
     static final int HUNKS_MAX = 3;
@@ -21,7 +21,7 @@ record MutantDiff(MutantHeader header, List<FilePatch> patches) {
      * @param text its content
      * @throws BrokenMutant if its header or its hunks are not as they must be
      */
-    static MutantDiff parse(String id, String text) {
+    public static MutantDiff parse(String id, String text) {
         DiffParts parts = DiffParts.of(text);
         MutantHeader header = MutantHeader.parse(id, parts.header());
         List<FilePatch> patches = parts.files().stream().map(FilePatch::parse).toList();
@@ -38,7 +38,7 @@ record MutantDiff(MutantHeader header, List<FilePatch> patches) {
      * @param reference the text of each file, by name
      * @throws BrokenMutant if a hunk does not fit, in exactly one place, or nothing changes
      */
-    SortedMap<String, String> apply(SortedMap<String, String> reference) {
+    public SortedMap<String, String> apply(SortedMap<String, String> reference) {
         return FilePatch.applyAll(patches, reference);
     }
 }

@@ -1,7 +1,5 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.KnownMutant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,10 +9,10 @@ import java.util.TreeMap;
  * What a diff says about itself before its first {@code ---}: lines of {@code key: value}, where an indented line
  * continues the value above it.
  *
- * @param fields the values by their keys, which are those of {@link KnownMutant}; and {@code letter}, the exercise
- *     sheet's letter for the mistake, if it has one
+ * @param fields the values by their keys: those in {@link #REQUIRED}, and {@code letter}, the exercise sheet's letter
+ *     for the mistake, if it has one
  */
-record MutantHeader(Map<String, String> fields) {
+public record MutantHeader(Map<String, String> fields) {
 
     private static final List<String> REQUIRED =
             List.of("id", "title", "rule", "origin", "declared", "belief", "wrong");
@@ -47,7 +45,7 @@ record MutantHeader(Map<String, String> fields) {
     }
 
     /** A header to be filled in. */
-    static List<String> blank(String id) {
+    public static List<String> blank(String id) {
         return List.of("id: " + id, "title:", "rule:", "origin: kit", "declared:", "belief:", "wrong:");
     }
 
@@ -85,25 +83,12 @@ record MutantHeader(Map<String, String> fields) {
         }
     }
 
-    String id() {
+    public String id() {
         return fields.get("id");
     }
 
     /** The sheet's letter for it, or nothing. */
-    String letter() {
+    public String letter() {
         return fields.getOrDefault(LETTER, "");
-    }
-
-    /** The mistake, in the reference of that lab. */
-    KnownMutant mutant(Lab lab) {
-        return new KnownMutant(
-                lab,
-                fields.get("id"),
-                fields.get("title"),
-                fields.get("rule"),
-                fields.get("origin"),
-                fields.get("declared"),
-                fields.get("belief"),
-                fields.get("wrong"));
     }
 }

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A diff laid onto a reference that may have changed since the diff was written. */
-final class Refit {
+public final class Refit {
 
     private final List<String> header;
     private final Map<String, FileRefit> files = new LinkedHashMap<>();
@@ -19,7 +19,7 @@ final class Refit {
      * @param reference the text of each file of the reference, by name
      * @throws BrokenMutant if that is no diff
      */
-    Refit(String text, SortedMap<String, String> reference) {
+    public Refit(String text, SortedMap<String, String> reference) {
         this.reference = reference;
         DiffParts parts = DiffParts.of(text);
         this.header = parts.header();
@@ -32,12 +32,12 @@ final class Refit {
     }
 
     /** The lines before the first {@code ---}. */
-    List<String> header() {
+    public List<String> header() {
         return header;
     }
 
     /** The hunks that no longer have a place in the reference, each in a few words; empty if all have one. */
-    List<String> misfits() {
+    public List<String> misfits() {
         return files.values().stream().flatMap(file -> file.misfits().stream()).toList();
     }
 
@@ -53,19 +53,19 @@ final class Refit {
      *
      * @throws BrokenMutant if the diff needs repair by hand
      */
-    String checkedText() {
+    public String checkedText() {
         if (!misfits().isEmpty()) {
             throw new BrokenMutant(String.join(", ", misfits()));
         }
         String text = text();
-        if (!ReferenceDiffs.apply(text, reference).equals(mutated())) {
+        if (!FilePatch.applyAll(text, reference).equals(mutated())) {
             throw new BrokenMutant("cannot be laid onto the reference without doubt");
         }
         return text;
     }
 
     /** The reference with the hunks in it that have a place. */
-    SortedMap<String, String> mutated() {
+    public SortedMap<String, String> mutated() {
         SortedMap<String, String> mutated = new TreeMap<>(reference);
         files.forEach((name, file) -> mutated.computeIfPresent(name, (same, text) -> file.mutated()));
         return mutated;

@@ -1,13 +1,9 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A small reference, and diffs against it. */
@@ -28,12 +24,6 @@ final class Fixtures {
 
     static String diff(String id) {
         return read(FOLDER.resolve("diffs/" + id + ".diff"));
-    }
-
-    static MutantCatalogue catalogue() {
-        SortedMap<Path, String> diffs = new TreeMap<>();
-        CourseFolder.entries(FOLDER.resolve("diffs")).forEach(file -> diffs.put(file, Labs.FLAGSHIP));
-        return new MutantCatalogue(List.of()).with(diffs);
     }
 
     private static String read(Path file) {

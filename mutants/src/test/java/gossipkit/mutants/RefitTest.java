@@ -86,7 +86,7 @@ class RefitTest {
             close to an addition      | ' a, b,+B, c, d'    | a,b,c,new,d         | a,b,B,c,new,d
             """)
     void aNewLineStaysAndTheChangesKeepTheirPlaces(String where, String hunk, String file, String mutated) {
-        assertThat(ReferenceDiffs.apply(
+        assertThat(FilePatch.applyAll(
                         ofHunk(hunk, file).checkedText(), new TreeMap<>(Map.of("A.java", file.replace(',', '\n')))))
                 .as(where)
                 .containsEntry("A.java", mutated.replace(',', '\n'));

@@ -34,7 +34,16 @@ class ModuleRulesTest {
     private static final String SHARED = "gossipkit.net";
     /** The modules of the grader. Each uses only those before it. */
     private static final List<String> GRADER = List.of(
-            "remote", "core", "report", "cluster", "learners", "importer", "mutation", "gradebook", "instructor");
+            "remote",
+            "core",
+            "catalogue",
+            "report",
+            "cluster",
+            "learners",
+            "importer",
+            "mutation",
+            "gradebook",
+            "instructor");
 
     private static final String[] OF_IMPORTED_LABS = {"..importer..", "..imported.."};
     private static final Pattern KIND_OF_LAB = Pattern.compile("\\.(isImported|Lab\\.api|Part\\.imported)\\(");
@@ -107,29 +116,27 @@ class ModuleRulesTest {
                 .check(kit);
     }
 
+    /** A handout has neither. */
     @ArchTest
-    static void nobodyKnowsTheMutants(JavaClasses kit) {
+    static void nobodyKnowsTheMutantsOrTheirCatalogue(JavaClasses kit) {
+        String[] packages = {"gossipkit.mutants..", "gossipkit.grading.catalogue.."};
         noClasses()
                 .that()
-                .resideOutsideOfPackage("gossipkit.mutants..")
+                .resideOutsideOfPackages(packages)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("gossipkit.mutants..")
+                .resideInAnyPackage(packages)
                 .check(kit);
     }
 
     @ArchTest
-    static void theMutantsKnowOnlyHowTheGraderAsksForThem(JavaClasses kit) {
+    static void theMutantsKnowNothingElseOfTheKit(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideInAPackage("gossipkit.mutants..")
                 .should()
-                .dependOnClassesThat(resideInAnyPackage("gossipkit..")
-                        .and(not(resideInAnyPackage(
-                                "gossipkit.mutants..",
-                                "gossipkit.grading.core.base",
-                                "gossipkit.grading.core.lab",
-                                "gossipkit.grading.core.submission"))))
+                .dependOnClassesThat(
+                        resideInAnyPackage("gossipkit..").and(not(resideInAnyPackage("gossipkit.mutants.."))))
                 .check(kit);
     }
 

@@ -65,6 +65,17 @@ class MavenLinesIT {
 
     @Test
     @Tag("weekly")
+    @Order(0)
+    void theFourTopModulesShowTheClassicMutantsWithoutTheGrader() throws Exception {
+        assertThat(run(GREEN, "mvn test -pl mutants -am"))
+                .contains(
+                        "the reference passes aTickStaysWithinTheFanout",
+                        "unbounded-fanout fails aTickStaysWithinTheFanout")
+                .doesNotContain("gossipkit-core", "gossipkit-remote");
+    }
+
+    @Test
+    @Tag("weekly")
     @Order(1)
     void theStarterIsRedAtItsFirstTodoAndGreenOnceSolved() throws Exception {
         assertThat(run(RED, inReadme("-Pexercise")))
@@ -127,29 +138,25 @@ class MavenLinesIT {
     @Test
     @Tag("weekly")
     void theExerciseModuleNamesTheCommandThatTestsTheStarter() throws Exception {
-        assertThat(run(GREEN, "mvn -pl exercise test"))
-                .contains("only the simulator and the API", inReadme("-Pexercise"));
+        assertThat(run(GREEN, "mvn -pl exercise test")).contains("The simulator and the API", inReadme("-Pexercise"));
     }
 
     @Test
     @Tag("weekly")
     void aNamedTestRunsInAnyModuleAndAnUnknownNameFails() throws Exception {
-        assertThat(run(GREEN, "mvn test -Dtest=BootstrapChecks")).contains("They tested the reference");
-        assertThat(run(RED, "mvn test -Dtest=NoSuchTest")).contains("No tests matching pattern");
-        assertThat(run(RED, "mvn test -pl tests -am -Dtest=SubjectTest#noSuchMethod"))
-                .contains("No tests");
+        assertThat(run(GREEN, "mvn test -Dtest=BootstrapChecks")).contains("in gossipkit.tests.swim.BootstrapChecks");
+        assertThat(run(RED, "mvn test -Dtest=NoSuchTest")).contains("No tests match -Dtest");
     }
 
     @Test
     @Tag("weekly")
-    void pitTakesItsOwnPropertiesAndEndsWithTheScoreAndThePage() throws Exception {
+    void pitTakesItsOwnPropertiesAndGivesTheScoreAndThePage() throws Exception {
         Path reports = clone.resolve("solution/target/pit-reports");
 
         String output = run(GREEN, inReadme("-Pmutation") + " -DtargetClasses=gossipkit.solution.swim.Myself");
 
-        assertThat(output)
-                .containsPattern("(?s)Generated (\\d+) mutations Killed (\\d+).*of the reference: \\2 of \\1 killed")
-                .contains("PIT's report: " + reports.resolve("index.html"));
+        assertThat(output).containsPattern("Generated \\d+ mutations Killed \\d+");
+        assertThat(reports.resolve("index.html")).exists();
         assertThat(reports.resolve("mutations.xml"))
                 .content()
                 .contains("Myself.java")

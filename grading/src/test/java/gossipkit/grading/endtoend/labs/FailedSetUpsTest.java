@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
-import gossipkit.mutants.ReferenceDiffs;
+import gossipkit.mutants.FilePatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ class FailedSetUpsTest {
         return subjects.load(new SubjectSources(
                 edit,
                 swim,
-                ReferenceDiffs.apply(diff, subjects.reference(swim).sources().files())));
+                FilePatch.applyAll(diff, subjects.reference(swim).sources().files())));
     }
 
     private LoadedSubject edited(Lab lab, String edit) throws IOException, Ungradable {

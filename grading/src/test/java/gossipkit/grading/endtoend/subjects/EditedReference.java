@@ -4,7 +4,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.mutants.ReferenceDiffs;
+import gossipkit.mutants.FilePatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ public final class EditedReference {
         SortedMap<String, String> files =
                 new TreeMap<>(SUBJECTS.reference(lab).sources().base().files());
         for (Path diff : diffs) {
-            files = ReferenceDiffs.apply(Files.readString(diff), files);
+            files = FilePatch.applyAll(Files.readString(diff), files);
         }
         return new SubjectSources(name, lab, files);
     }

@@ -8,7 +8,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.mutants.ReferenceDiffs;
+import gossipkit.mutants.FilePatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +31,13 @@ class EditedReferenceTest {
             assertCompiles(EditedReference.afterTask(lab, done));
         }
         SubjectSources reference = subjects.reference(lab).sources();
-        for (String folder : List.of("grading/src/test/resources/", "mutants/src/test/resources/")) {
+        for (String folder : List.of("grading/src/test/resources/", "grading/catalogue/src/test/resources/")) {
             for (Map.Entry<String, Path> file :
                     CodeSources.filesIn(Checkout.path(folder)).entrySet()) {
                 if (file.getKey().matches("[^/]+/" + lab + "/[^/]+\\.diff")) {
                     String diff = Files.readString(file.getValue());
                     assertCompiles(new SubjectSources(
-                            folder + file.getKey(), lab, ReferenceDiffs.apply(diff, reference.files())));
+                            folder + file.getKey(), lab, FilePatch.applyAll(diff, reference.files())));
                 }
             }
         }

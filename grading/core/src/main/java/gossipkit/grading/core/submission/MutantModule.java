@@ -41,6 +41,9 @@ public interface MutantModule {
      */
     MutantModule with(SortedMap<Path, String> ofCourse);
 
+    /** The jars or folders with the classes that apply a diff, which a package that grades tests needs. */
+    List<Path> codeSources();
+
     /**
      * The mutants of all labs, those of an exercise sheet first.
      *

@@ -41,6 +41,11 @@ class KnownMutantsTest {
         }
 
         @Override
+        public List<Path> codeSources() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<KnownMutant> list() {
             return List.of(FITS, BROKEN);
         }

@@ -60,9 +60,10 @@ record MarkingFiles(KitFolder kit, Lab lab) {
     }
 
     private byte[] mutantsJar() throws IOException {
-        KnownMutants catalogue = new KnownMutants(kit);
-        SortedMap<String, byte[]> entries = CodeSources.contents(
-                CodeSources.of(catalogue.module().getClass()), path -> path.matches(".*\\.class|META-INF/services/.*"));
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        for (Path code : new KnownMutants(kit).module().codeSources()) {
+            entries.putAll(CodeSources.contents(code, path -> path.matches(".*\\.class|META-INF/services/.*")));
+        }
         for (KnownMutant mutant : new OwnTestsGrader(kit, lab).mutants()) {
             entries.put("gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
         }

@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
+import gossipkit.mutants.FilePatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReferenceDiffsTest {
 
-    private static final KitFolder KIT = new KitFolder(Path.of(".."));
+    private static final KitFolder KIT = new KitFolder(Path.of("../.."));
     private static final Lab LAB = Labs.flagship();
     private static final String HEAD = "--- a/A.java\n+++ b/A.java\n@@\n";
     private static final String FIRST_STAGE = "mutants/stages/swim/without-task-10.diff";
@@ -37,7 +38,8 @@ class ReferenceDiffsTest {
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
     void eachDiffOfTheKitsTestsFitsItsReference(Lab lab) throws IOException {
         List<String> names = new ArrayList<>();
-        for (String folder : List.of("mutants/stages/", "mutants/src/test/resources/", "grading/src/test/resources/")) {
+        for (String folder :
+                List.of("mutants/stages/", "grading/catalogue/src/test/resources/", "grading/src/test/resources/")) {
             Map<String, byte[]> diffs = CodeSources.contents(
                     KIT.root().resolve(folder), path -> path.matches("([^/]+/)?" + lab + "/[^/]+\\.diff"));
             CodeSources.write(diffs, root.resolve(folder));
@@ -61,7 +63,7 @@ class ReferenceDiffsTest {
 
         SortedMap<String, String> files = Sources.read(new KitFolder(root).solution(LAB));
         for (String stage : List.of(FIRST_STAGE, NEXT_STAGE)) {
-            files = ReferenceDiffs.apply(Files.readString(root.resolve(stage)), files);
+            files = FilePatch.applyAll(Files.readString(root.resolve(stage)), files);
         }
         assertThat(files).containsEntry("A.java", "a\nnew\nd\n");
     }
@@ -94,7 +96,7 @@ class ReferenceDiffsTest {
     void blankLinesThatAnEditorAddsAtTheEndAreIgnored(String numbers) {
         String diff = "--- a/A.java\n+++ b/A.java\n" + numbers + "\n-one\n+two\n\n \n\t\n";
 
-        assertThat(ReferenceDiffs.apply(diff, new TreeMap<>(Map.of("A.java", "one\nend\n"))))
+        assertThat(FilePatch.applyAll(diff, new TreeMap<>(Map.of("A.java", "one\nend\n"))))
                 .containsValue("two\nend\n");
     }
 
@@ -102,7 +104,7 @@ class ReferenceDiffsTest {
     void aBlankLastLineOfContextMayBeTrimmed() {
         String diff = "--- a/A.java\n+++ b/A.java\n@@ -1,2 +1,2 @@\n-one\n+two\n";
 
-        assertThat(ReferenceDiffs.apply(diff, new TreeMap<>(Map.of("A.java", "one\n\nend\n"))))
+        assertThat(FilePatch.applyAll(diff, new TreeMap<>(Map.of("A.java", "one\n\nend\n"))))
                 .containsValue("two\n\nend\n");
     }
 }

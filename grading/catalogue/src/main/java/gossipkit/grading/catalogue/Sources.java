@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;

@@ -1,9 +1,14 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
+import gossipkit.mutants.BrokenMutant;
+import gossipkit.mutants.DiffText;
+import gossipkit.mutants.MutantDiff;
+import gossipkit.mutants.MutantHeader;
+import gossipkit.mutants.Refit;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;

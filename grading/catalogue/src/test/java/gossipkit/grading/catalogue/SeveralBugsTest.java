@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +17,8 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.mutants.BrokenMutant;
+import gossipkit.mutants.MutantDiff;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeveralBugsTest {
 
     private static final int BUGS_MAX = 6;
-    private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("..")));
+    private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("../..")));
 
     static Stream<Lab> labs() {
         return Labs.all().stream()
@@ -67,7 +69,7 @@ class SeveralBugsTest {
             MutantDiff diff = diffs.next();
             if (fits(lab, diff, files)) {
                 files = diff.apply(files);
-                applied.add(diff.header().mutant(lab));
+                applied.add(new MutantCatalogue.Entry(lab, diff).mutant());
             }
         }
         String name = applied.stream().map(KnownMutant::id).toList().toString();
@@ -89,8 +91,8 @@ class SeveralBugsTest {
     private static List<MutantDiff> shuffledDiffs(Lab lab, Random random) {
         List<MutantDiff> diffs = KitMutants.ofKit().entries().stream()
                 .filter(entry -> entry.lab().equals(lab))
+                .filter(entry -> !entry.mutant().bonus())
                 .map(MutantCatalogue.Entry::diff)
-                .filter(diff -> !diff.header().mutant(lab).bonus())
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(diffs, random);
         return diffs;

@@ -1,9 +1,10 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.mutants.MutantDiff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CatalogueRefreshTest {
 
-    private static final Path KIT_DIFFS = Path.of("src/main/resources/gossipkit/mutants/swim");
-    private static final Path KIT_SOLUTION = Path.of("../solution/src/main/java/gossipkit/solution/swim");
+    private static final Path KIT_DIFFS = Path.of("../../mutants/src/main/resources/gossipkit/mutants/swim");
+    private static final Path KIT_SOLUTION = Path.of("../../solution/src/main/java/gossipkit/solution/swim");
 
     @TempDir
     Path folder;

@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 /** The kit's own diffs: each can be read, and fits the reference as it is today. */
 class KitCatalogueTest {
 
-    private static final KitFolder KIT = new KitFolder(Path.of(".."));
+    private static final KitFolder KIT = new KitFolder(Path.of("../.."));
 
     @Test
     void listsEveryDiffOfEachLab() {

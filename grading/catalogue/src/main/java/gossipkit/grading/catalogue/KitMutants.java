@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.UsageError;
@@ -6,6 +6,9 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.MutantModule;
+import gossipkit.mutants.BrokenMutant;
+import gossipkit.mutants.DiffText;
+import gossipkit.mutants.MutantDiff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +22,7 @@ public final class KitMutants implements MutantModule {
 
     private final Supplier<MutantCatalogue> catalogue;
 
-    /** Of the diffs in this module. */
+    /** Of the diffs in the module {@code mutants}. */
     public KitMutants() {
         this(KitMutants::ofKit);
     }
@@ -31,7 +34,7 @@ public final class KitMutants implements MutantModule {
     /** Read once: the diffs are on the class path, and some hundred. */
     static synchronized MutantCatalogue ofKit() {
         if (ofKit == null) {
-            ofKit = MutantCatalogue.in(CodeSources.of(KitMutants.class));
+            ofKit = MutantCatalogue.in(CodeSources.of(MutantDiff.class));
         }
         return ofKit;
     }
@@ -42,9 +45,14 @@ public final class KitMutants implements MutantModule {
     }
 
     @Override
+    public List<Path> codeSources() {
+        return List.of(CodeSources.of(KitMutants.class), CodeSources.of(MutantDiff.class));
+    }
+
+    @Override
     public List<KnownMutant> list() {
         return catalogue.get().entries().stream()
-                .map(entry -> entry.diff().header().mutant(entry.lab()))
+                .map(MutantCatalogue.Entry::mutant)
                 .toList();
     }
 
@@ -59,7 +67,7 @@ public final class KitMutants implements MutantModule {
         try {
             return diff.apply(Sources.read(solution));
         } catch (BrokenMutant e) {
-            throw e.in(mutant.id());
+            throw MutantCatalogue.broken(mutant.id(), e);
         }
     }
 
@@ -69,7 +77,7 @@ public final class KitMutants implements MutantModule {
         try {
             return DiffText.of(id, header, reference, edited);
         } catch (BrokenMutant e) {
-            throw e.in(id);
+            throw MutantCatalogue.broken(id, e);
         }
     }
 
@@ -83,7 +91,7 @@ public final class KitMutants implements MutantModule {
             }
             return new Opened(true, workshop.open(id));
         } catch (BrokenMutant e) {
-            throw e.in(id);
+            throw MutantCatalogue.broken(id, e);
         } catch (IOException e) {
             throw new UsageError(e.getMessage());
         }

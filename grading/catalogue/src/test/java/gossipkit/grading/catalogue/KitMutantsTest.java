@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

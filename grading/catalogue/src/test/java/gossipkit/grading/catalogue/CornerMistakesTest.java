@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("weekly")
 class CornerMistakesTest {
 
-    private static final KitFolder KIT = new KitFolder(Path.of(".."));
+    private static final KitFolder KIT = new KitFolder(Path.of("../.."));
     private static final Path CORNERS = Path.of("src/test/resources/corners");
     private static final int SEEDS = 3;
 

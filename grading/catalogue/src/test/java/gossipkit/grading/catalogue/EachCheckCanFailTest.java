@@ -1,4 +1,4 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Each scored check of swim that kills no written mutant fails on a model-written bug, which is named after it. */
 class EachCheckCanFailTest {
 
-    private static final KitFolder KIT = new KitFolder(Path.of(".."));
+    private static final KitFolder KIT = new KitFolder(Path.of("../.."));
     private static final Lab LAB = Labs.of("swim");
     private static final CheckCatalogue CHECKS = CheckCatalogue.of(LAB);
     private static final Path FOLDER = Path.of("src/test/resources/plausible");

@@ -1,10 +1,13 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
+import gossipkit.mutants.BrokenMutant;
+import gossipkit.mutants.FilePatch;
+import gossipkit.mutants.Refit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Applies the diffs by which the kit's own tests edit a reference, and repairs them after the reference changes. */
-public final class ReferenceDiffs {
+/** Repairs the diffs by which the kit's own tests edit a reference, after that reference has changed. */
+final class ReferenceDiffs {
 
     /** The folders with diffs. Each has one subfolder per lab. */
     private static final List<String> FOLDERS = List.of(
             "grading/src/test/resources/allowed-edits",
             "grading/src/test/resources/classic-mistakes",
             "grading/src/test/resources/failed-set-ups",
-            "mutants/src/test/resources/corners",
-            "mutants/src/test/resources/plausible");
+            "grading/catalogue/src/test/resources/corners",
+            "grading/catalogue/src/test/resources/plausible");
 
     /** Diffs that remove one task each. {@code without-task-9} applies after {@code without-task-10}. */
     private static final String STAGES = "mutants/stages";
@@ -39,12 +42,6 @@ public final class ReferenceDiffs {
         this.kit = kit;
         this.lab = lab;
         this.result = result;
-    }
-
-    /** The files after the diff, which needs no mutant's header. Throws unless each hunk fits exactly one place. */
-    public static SortedMap<String, String> apply(String diff, SortedMap<String, String> files) {
-        return FilePatch.applyAll(
-                DiffParts.of(diff).files().stream().map(FilePatch::parse).toList(), files);
     }
 
     void refresh() throws IOException {
@@ -79,7 +76,7 @@ public final class ReferenceDiffs {
                 Sources.replace(diff, text);
                 result.rewritten().add(name(diff));
             }
-            return Optional.of(apply(text, sources));
+            return Optional.of(FilePatch.applyAll(text, sources));
         } catch (BrokenMutant e) {
             result.stuck().put(name(diff), e.getMessage() + "; edit that file");
             return Optional.empty();
@@ -89,7 +86,7 @@ public final class ReferenceDiffs {
     /** Rewrites the diff only if it no longer applies. Outdated line numbers do no harm, since no report shows them. */
     static String fitted(String diff, SortedMap<String, String> sources) {
         try {
-            apply(diff, sources);
+            FilePatch.applyAll(diff, sources);
             return diff;
         } catch (BrokenMutant doesNotApply) {
             return new Refit(diff, sources).checkedText();

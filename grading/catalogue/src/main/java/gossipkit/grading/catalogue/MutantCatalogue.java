@@ -1,10 +1,14 @@
-package gossipkit.mutants;
+package gossipkit.grading.catalogue;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.mutants.BrokenMutant;
+import gossipkit.mutants.MutantDiff;
+import gossipkit.mutants.MutantHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,7 +31,21 @@ record MutantCatalogue(List<Entry> entries) {
             .thenComparing(MutantHeader::id);
 
     /** A diff against the reference of that lab. */
-    record Entry(Lab lab, MutantDiff diff) {}
+    record Entry(Lab lab, MutantDiff diff) {
+
+        KnownMutant mutant() {
+            Map<String, String> fields = diff.header().fields();
+            return new KnownMutant(
+                    lab,
+                    fields.get("id"),
+                    fields.get("title"),
+                    fields.get("rule"),
+                    fields.get("origin"),
+                    fields.get("declared"),
+                    fields.get("belief"),
+                    fields.get("wrong"));
+        }
+    }
 
     MutantCatalogue {
         Comparator<Entry> byLab = Comparator.comparing(entry -> entry.lab().id());
@@ -51,7 +69,7 @@ record MutantCatalogue(List<Entry> entries) {
                 try {
                     entries.add(new Entry(lab, MutantDiff.parse(idOf(file), TextFile.decode(bytes))));
                 } catch (BrokenMutant e) {
-                    throw e.in(idOf(file));
+                    throw broken(idOf(file), e);
                 }
             });
         } catch (IOException e) {
@@ -85,8 +103,13 @@ record MutantCatalogue(List<Entry> entries) {
         try {
             return MutantDiff.parse(idOf(file), text);
         } catch (BrokenMutant e) {
-            throw e.in(file, text);
+            throw new UsageError(file.toString(), e.lineIn(text), e.getMessage());
         }
+    }
+
+    /** Tells the user which diff is broken. */
+    static UsageError broken(String id, BrokenMutant why) {
+        return new UsageError(id + EXTENSION, 0, why.getMessage());
     }
 
     static String idOf(Path diff) {
