@@ -76,16 +76,14 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
 
         /** Which members an event names. */
         default Stream<String> named(TraceEvent event) {
-            if (event instanceof TraceEvent.Called called) {
-                return Stream.of(called.member());
-            } else if (event instanceof TraceEvent.Sent sent) {
-                return Stream.concat(Stream.of(sent.from()), sent.to().stream());
-            } else if (event instanceof TraceEvent.Told told) {
-                return Stream.of(told.member());
-            } else if (event instanceof TraceEvent.Crashed crashed) {
-                return Stream.of(crashed.member());
-            }
-            return event instanceof TraceEvent.Noted noted ? noted.member().stream() : Stream.of();
+            return switch (event) {
+                case TraceEvent.Called called -> Stream.of(called.member());
+                case TraceEvent.Sent sent -> Stream.concat(Stream.of(sent.from()), sent.to().stream());
+                case TraceEvent.Told told -> Stream.of(told.member());
+                case TraceEvent.Crashed crashed -> Stream.of(crashed.member());
+                case TraceEvent.Noted noted -> noted.member().stream();
+                case TraceEvent.Arrived _, TraceEvent.Lost _ -> Stream.of();
+            };
         }
 
         /** An entry of a member's view; empty to list its fields. A chart shows its first word: {@code ALIVE@5}. */
@@ -149,12 +147,24 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
     }
 
     private Stream<Event> told(TraceEvent event) {
-        if (!(event instanceof TraceEvent.Told told)) {
-            return Stream.of(toldOfCluster(event));
-        }
-        return told.action() instanceof OnlyTimers only
-                ? Stream.of(new Event.Returned(told.atMillis(), only.text()))
-                : words.told(told).stream();
+        long at = event.atMillis();
+        return switch (event) {
+            case TraceEvent.Told told
+            when told.action() instanceof OnlyTimers only -> Stream.of(new Event.Returned(at, only.text()));
+            case TraceEvent.Told told -> words.told(told).stream();
+            case TraceEvent.Called called ->
+                Stream.of(new Event.Called(
+                        at,
+                        called.member(),
+                        called.call(),
+                        ROUTINE.matcher(called.call()).matches()));
+            case TraceEvent.Sent sent -> Stream.of(sent(sent));
+            case TraceEvent.Arrived arrived -> Stream.of(new Event.Arrived(at, arrived.number()));
+            case TraceEvent.Lost lost -> Stream.of(new Event.Lost(at, lost.number(), lost.why()));
+            case TraceEvent.Crashed crashed -> Stream.of(new Event.Crashed(at, crashed.member()));
+            case TraceEvent.Noted noted ->
+                Stream.of(new Event.Noted(at, noted.member(), noted.what(), noted.isRestart()));
+        };
     }
 
     private Event sent(TraceEvent.Sent sent) {
@@ -164,26 +174,5 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
                         && sent.to().equals(alone);
         return new Event.Sent(
                 sent.atMillis(), sent.number(), sent.from(), sent.to(), words.message(message, sent.from()), input);
-    }
-
-    private Event toldOfCluster(TraceEvent event) {
-        long at = event.atMillis();
-        if (event instanceof TraceEvent.Called called) {
-            return new Event.Called(
-                    at,
-                    called.member(),
-                    called.call(),
-                    ROUTINE.matcher(called.call()).matches());
-        } else if (event instanceof TraceEvent.Sent sent) {
-            return sent(sent);
-        } else if (event instanceof TraceEvent.Arrived arrived) {
-            return new Event.Arrived(at, arrived.number());
-        } else if (event instanceof TraceEvent.Lost lost) {
-            return new Event.Lost(at, lost.number(), lost.why());
-        } else if (event instanceof TraceEvent.Crashed crashed) {
-            return new Event.Crashed(at, crashed.member());
-        }
-        TraceEvent.Noted noted = (TraceEvent.Noted) event;
-        return new Event.Noted(at, noted.member(), noted.what(), noted.isRestart());
     }
 }

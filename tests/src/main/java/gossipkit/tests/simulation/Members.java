@@ -1,8 +1,13 @@
 package gossipkit.tests.simulation;
 
 import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Arrived;
+import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Crashed;
+import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
+import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.simulation.Picture.Colour;
 import gossipkit.tests.simulation.Picture.MemberLook;
 import gossipkit.tests.simulation.Picture.Sign;
@@ -69,18 +74,25 @@ public final class Members {
     /** Follows crashes, restarts and pauses. */
     public void see(TraceEvent event) {
         passTo(event.atMillis());
-        if (event instanceof Crashed crashed) {
-            int member = numberOf(crashed.member());
-            pauses.forget(member);
-            show(event.atMillis(), member, looks.size() - 1);
-        } else if (event instanceof Noted noted && noted.isRestart()) {
-            int member = numberOf(noted.member().orElseThrow());
-            running[member] = 0;
-            show(event.atMillis(), member, 0);
-        } else if (event instanceof Noted noted && noted.pauseMillis().isPresent()) {
-            int member = numberOf(noted.member().orElseThrow());
-            pauses.add(event.atMillis() + noted.pauseMillis().getAsLong(), member);
-            show(event.atMillis(), member, looks.size() - 2);
+        switch (event) {
+            case Crashed crashed -> {
+                int member = numberOf(crashed.member());
+                pauses.forget(member);
+                show(event.atMillis(), member, looks.size() - 1);
+            }
+            case Noted noted
+            when noted.isRestart() -> {
+                int member = numberOf(noted.member().orElseThrow());
+                running[member] = 0;
+                show(event.atMillis(), member, 0);
+            }
+            case Noted noted
+            when noted.pauseMillis().isPresent() -> {
+                int member = numberOf(noted.member().orElseThrow());
+                pauses.add(event.atMillis() + noted.pauseMillis().getAsLong(), member);
+                show(event.atMillis(), member, looks.size() - 2);
+            }
+            case Called _, Sent _, Arrived _, Lost _, Told _, Noted _ -> {}
         }
     }
 

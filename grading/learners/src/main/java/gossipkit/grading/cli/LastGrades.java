@@ -167,15 +167,13 @@ public record LastGrades(Path file) {
     }
 
     private static String argumentFor(Subject subject) {
-        if (subject instanceof Subject.Starter) {
-            return Subject.Starter.argumentFor(subject.lab());
-        }
-        if (subject instanceof Subject.Reference) {
-            return Subject.Reference.argumentFor(subject.lab());
-        }
-        return subject.isOfKit()
-                ? subject.argument()
-                : Path.of(subject.argument()).toAbsolutePath().normalize().toString();
+        return switch (subject) {
+            case Subject.Starter _ -> Subject.Starter.argumentFor(subject.lab());
+            case Subject.Reference _ -> Subject.Reference.argumentFor(subject.lab());
+            case Subject.Mutant _ -> subject.argument();
+            case Subject.AtPath _ ->
+                Path.of(subject.argument()).toAbsolutePath().normalize().toString();
+        };
     }
 
     private static String line(Grade grade) {

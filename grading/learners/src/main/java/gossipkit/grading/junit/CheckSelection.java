@@ -55,11 +55,12 @@ record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName)
     }
 
     private String describeCode() {
-        if (subject instanceof Subject.Starter starter) {
-            return "your code in " + starter.kit().root().relativize(starter.folder());
-        }
-        return subject instanceof Subject.Mutant mutant
-                ? "the mutant " + mutant.mutant().id()
-                : "the reference solution";
+        return switch (subject) {
+            case Subject.Starter starter ->
+                "your code in " + starter.kit().root().relativize(starter.folder());
+            case Subject.Mutant mutant -> "the mutant " + mutant.mutant().id();
+            case Subject.Reference _ -> "the reference solution";
+            case Subject.AtPath _ -> "the code in " + subject.argument();
+        };
     }
 }

@@ -29,35 +29,30 @@ public record Standing(
 
     /** What there is to show after that event. */
     Standing after(Event event) {
-        if (event instanceof Event.Saved || event.equals(new Event.Pressed(Key.ALL))) {
-            return new Standing(terms, grades.saved(), chosen, hints, "compiling", stuck, 0);
-        }
-        if (event instanceof Event.CourseRead read) {
-            return new Standing(read.terms(), Grades.NONE, "", 1, activity, stuck, 0);
-        }
-        if (event instanceof Event.CourseRefused refused) {
-            return new Standing(terms, Grades.NONE, "", 1, "not graded: " + refused.why(), stuck, 0);
-        }
-        if (event instanceof Event.Began began) {
-            return doing(
-                    began.item().equals(Item.GUARANTEES)
-                            ? "judging the guarantees"
-                            : "grading " + began.item().id());
-        }
-        if (event instanceof Event.Graded graded) {
-            return graded(graded.report());
-        }
-        if (event instanceof Event.Finished finished) {
-            String graded = grades.refusal().isEmpty() ? "graded in " + seconds(finished.took()) + "; " : "";
-            return doing(graded + "waiting for the next save");
-        }
-        if (event.equals(new Event.Pressed(Key.MORE))) {
-            return new Standing(terms, grades, chosen, hints, activity, stuck, page + 1);
-        }
-        if (event instanceof Event.Pressed pressed) {
-            return shown().map(check -> pressed(pressed.key(), check)).orElse(this);
-        }
-        return this;
+        return switch (event) {
+            case Event.Saved _ -> compiling();
+            case Event.CourseRead(CourseTerms newTerms) ->
+                new Standing(newTerms, Grades.NONE, "", 1, activity, stuck, 0);
+            case Event.CourseRefused(String why) ->
+                new Standing(terms, Grades.NONE, "", 1, "not graded: " + why, stuck, 0);
+            case Event.Began(Item item) ->
+                doing(item.equals(Item.GUARANTEES) ? "judging the guarantees" : "grading " + item.id());
+            case Event.Graded(GradeReport report) -> graded(report);
+            case Event.Finished(Duration took) -> {
+                String graded = grades.refusal().isEmpty() ? "graded in " + seconds(took) + "; " : "";
+                yield doing(graded + "waiting for the next save");
+            }
+            case Event.Pressed(Key key) when key == Key.ALL -> compiling();
+            case Event.Pressed(Key key)
+            when key == Key.MORE -> new Standing(terms, grades, chosen, hints, activity, stuck, page + 1);
+            case Event.Pressed(Key key) ->
+                shown().map(check -> pressed(key, check)).orElse(this);
+            case Event.Broke _, Event.Resized _ -> this;
+        };
+    }
+
+    private Standing compiling() {
+        return new Standing(terms, grades.saved(), chosen, hints, "compiling", stuck, 0);
     }
 
     /** The same with a changed report. */

@@ -25,16 +25,17 @@ public final class Transcript implements Display {
 
     @Override
     public void show(Event event, Standing standing) {
-        if (event instanceof Event.Saved) {
-            out.print("\n  saved\n");
-        } else if (event instanceof Event.Graded graded
-                && standing.grades().refusal().isEmpty()) {
-            List<String> rows = table.lines(graded.report().items()).lines().toList();
-            LineWrap.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
-        } else if (event instanceof Event.CourseRead read) {
-            out.print(read.terms().headingLine());
-        } else if (event instanceof Event.Finished || event instanceof Event.CourseRefused) {
-            screen.afterItems(standing).forEach(line -> out.print(line + "\n"));
+        switch (event) {
+            case Event.Saved _ -> out.print("\n  saved\n");
+            case Event.Graded graded
+            when standing.grades().refusal().isEmpty() -> {
+                List<String> rows = table.lines(graded.report().items()).lines().toList();
+                LineWrap.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
+            }
+            case Event.CourseRead read -> out.print(read.terms().headingLine());
+            case Event.Finished _, Event.CourseRefused _ ->
+                screen.afterItems(standing).forEach(line -> out.print(line + "\n"));
+            case Event.Began _, Event.Graded _, Event.Broke _, Event.Pressed _, Event.Resized _ -> {}
         }
         out.flush();
     }

@@ -94,13 +94,16 @@ public record PitMutation(
     }
 
     public PitMutation with(MutationAnalysis.Fate fate) {
-        if (fate instanceof MutationAnalysis.Killed killed) {
-            String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
-            return with(how, List.of(killed.check().id()), Optional.empty());
-        }
-        MutationAnalysis.Survived survived = (MutationAnalysis.Survived) fate;
-        String how = survived.reachedBy().isEmpty() ? NO_COVERAGE : "SURVIVED";
-        return with(how, List.of(), Optional.of(survived.witness()), survived.reachedBy(), outcomes);
+        return switch (fate) {
+            case MutationAnalysis.Killed killed -> {
+                String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
+                yield with(how, List.of(killed.check().id()), Optional.empty());
+            }
+            case MutationAnalysis.Survived survived -> {
+                String how = survived.reachedBy().isEmpty() ? NO_COVERAGE : "SURVIVED";
+                yield with(how, List.of(), Optional.of(survived.witness()), survived.reachedBy(), outcomes);
+            }
+        };
     }
 
     PitMutation withResultOf(PitMutation other) {

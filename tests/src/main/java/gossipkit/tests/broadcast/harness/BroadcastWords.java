@@ -6,6 +6,7 @@ import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Graft;
 import gossipkit.broadcast.BroadcastMessage.IHave;
+import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
@@ -95,21 +96,26 @@ public final class BroadcastWords implements TracedRun.Words {
     /** Names all messages of the run, in its order. */
     private void meetMessages() {
         for (TraceEvent event : trace.events()) {
-            if (event instanceof TraceEvent.Sent sent) {
-                of((BroadcastMessage) sent.message());
-            } else if (event instanceof TraceEvent.Told told) {
-                told(told);
+            switch (event) {
+                case TraceEvent.Sent sent -> of((BroadcastMessage) sent.message());
+                case TraceEvent.Told told -> told(told);
+                case TraceEvent.Called _,
+                        TraceEvent.Arrived _,
+                        TraceEvent.Lost _,
+                        TraceEvent.Crashed _,
+                        TraceEvent.Noted _ -> {}
             }
         }
     }
 
     private String of(BroadcastMessage message) {
-        if (message instanceof Gossip gossip) {
-            return "Gossip " + of(gossip.id()) + unlessUsual(gossip.id(), gossip.payload());
-        } else if (message instanceof IHave announcement) {
-            return "IHave " + announcement.ids().stream().map(this::of).collect(Collectors.joining(" "));
-        }
-        return message instanceof Graft request ? "Graft " + of(request.id()) : "Prune";
+        return switch (message) {
+            case Gossip gossip -> "Gossip " + of(gossip.id()) + unlessUsual(gossip.id(), gossip.payload());
+            case IHave announcement ->
+                "IHave " + announcement.ids().stream().map(this::of).collect(Collectors.joining(" "));
+            case Graft request -> "Graft " + of(request.id());
+            case Prune _ -> "Prune";
+        };
     }
 
     private String delivered(Deliver told) {

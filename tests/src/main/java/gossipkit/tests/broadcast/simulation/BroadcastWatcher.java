@@ -7,7 +7,12 @@ import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Arrived;
+import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Crashed;
+import gossipkit.sim.TraceEvent.Lost;
+import gossipkit.sim.TraceEvent.Noted;
+import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Members;
@@ -53,17 +58,20 @@ final class BroadcastWatcher<P> extends MembersWatcher<P> {
     @Override
     public void accept(TraceEvent event) {
         members.see(event);
-        if (event instanceof Crashed crashed) {
-            show(event.atMillis(), members.numberOf(crashed.member()), new int[links.length]);
-        } else if (event instanceof Told told && told.action() instanceof Deliver deliver) {
-            if (said.add(deliver.id())) {
-                last = deliver.id();
-                newsMillis = OptionalLong.of(event.atMillis());
-                members.beginAnew(event.atMillis());
+        switch (event) {
+            case Crashed crashed -> show(event.atMillis(), members.numberOf(crashed.member()), new int[links.length]);
+            case Told told
+            when told.action() instanceof Deliver deliver -> {
+                if (said.add(deliver.id())) {
+                    last = deliver.id();
+                    newsMillis = OptionalLong.of(event.atMillis());
+                    members.beginAnew(event.atMillis());
+                }
+                if (deliver.id().equals(last)) {
+                    members.become(event.atMillis(), members.numberOf(told.member()), HAS_IT);
+                }
             }
-            if (deliver.id().equals(last)) {
-                members.become(event.atMillis(), members.numberOf(told.member()), HAS_IT);
-            }
+            case Called _, Sent _, Arrived _, Lost _, Told _, Noted _ -> {}
         }
     }
 

@@ -5,6 +5,7 @@ import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Graft;
 import gossipkit.broadcast.BroadcastMessage.IHave;
+import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.MessageId;
@@ -75,12 +76,16 @@ final class Actor {
     private static String words(Object told) {
         if (told instanceof Deliver delivery) {
             return "delivers m" + delivery.id().number();
-        } else if (told instanceof Gossip gossip) {
-            return "Gossip m" + gossip.id().number();
-        } else if (told instanceof IHave announcement) {
-            return "IHave"
-                    + announcement.ids().stream().map(id -> " m" + id.number()).collect(Collectors.joining());
         }
-        return told instanceof Graft request ? "Graft m" + request.id().number() : "Prune";
+        return switch ((BroadcastMessage) told) {
+            case Gossip gossip -> "Gossip m" + gossip.id().number();
+            case IHave announcement ->
+                "IHave"
+                        + announcement.ids().stream()
+                                .map(id -> " m" + id.number())
+                                .collect(Collectors.joining());
+            case Graft request -> "Graft m" + request.id().number();
+            case Prune _ -> "Prune";
+        };
     }
 }

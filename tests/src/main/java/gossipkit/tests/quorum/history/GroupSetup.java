@@ -7,6 +7,7 @@ import gossipkit.quorum.Group;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
 import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.quorum.history.Move.Arriving;
 import gossipkit.tests.quorum.history.Move.Broadcasting;
 import gossipkit.tests.quorum.history.Move.Revocation;
 import gossipkit.tests.quorum.history.Move.Waiting;
@@ -118,17 +119,20 @@ final class GroupSetup {
     }
 
     Optional<Call> call(Move move) {
-        if (move instanceof Broadcasting one) {
-            return Optional.of(new Broadcast(one.payload().bytes(group.maxPayload(), 1)));
-        } else if (move instanceof Message one) {
-            Slot slot = new Slot(address(one.origin()), one.number());
-            Bytes payload = one.payload().bytes(group.maxPayload(), node(one.sender()));
-            Certificate shown = one.credential().of(this, one.sender(), one.origin());
-            return Optional.of(new Arrival(address(one.sender()), new QuorumMessage(one.kind(), slot, payload, shown)));
-        } else if (move instanceof Revocation one) {
-            return Optional.of(
-                    new Revoke(one.credential().of(this, one.holder(), 1).serial() + one.offset()));
-        }
-        return move instanceof Waiting one ? Optional.of(new Wait(one.until().instant())) : Optional.empty();
+        return switch (move) {
+            case Broadcasting one -> Optional.of(new Broadcast(one.payload().bytes(group.maxPayload(), 1)));
+            case Message one -> {
+                Slot slot = new Slot(address(one.origin()), one.number());
+                Bytes payload = one.payload().bytes(group.maxPayload(), node(one.sender()));
+                Certificate shown = one.credential().of(this, one.sender(), one.origin());
+                yield Optional.of(
+                        new Arrival(address(one.sender()), new QuorumMessage(one.kind(), slot, payload, shown)));
+            }
+            case Revocation one ->
+                Optional.of(
+                        new Revoke(one.credential().of(this, one.holder(), 1).serial() + one.offset()));
+            case Waiting one -> Optional.of(new Wait(one.until().instant()));
+            case Setting _, Series _, Arriving _ -> Optional.empty();
+        };
     }
 }

@@ -96,18 +96,15 @@ public final class Storm {
 
     private void play(Move move) {
         List<ManualGroup.Envelope> waiting = members.waiting();
-        if (move instanceof Arriving one && !waiting.isEmpty() && one.copy()) {
-            members.deliverCopy(waiting.get(one.place() % waiting.size()));
-        } else if (move instanceof Arriving one && !waiting.isEmpty()) {
-            members.deliver(waiting.get(one.place() % waiting.size()));
-        } else if (move instanceof Message one) {
-            call(move, setup.node(one.to()), setup.node(one.sender()));
-        } else if (move instanceof Revocation one) {
-            call(move, setup.node(one.at()), setup.node(one.holder()));
-        } else if (move instanceof Broadcasting one) {
-            call(move, setup.node(one.at()), 0);
-        } else if (move instanceof Waiting one) {
-            call(move, setup.node(one.at()), 0);
+        switch (move) {
+            case Arriving one
+            when !waiting.isEmpty() && one.copy() -> members.deliverCopy(waiting.get(one.place() % waiting.size()));
+            case Arriving one when !waiting.isEmpty() -> members.deliver(waiting.get(one.place() % waiting.size()));
+            case Message one -> call(move, setup.node(one.to()), setup.node(one.sender()));
+            case Revocation one -> call(move, setup.node(one.at()), setup.node(one.holder()));
+            case Broadcasting one -> call(move, setup.node(one.at()), 0);
+            case Waiting one -> call(move, setup.node(one.at()), 0);
+            case Arriving _, Setting _, Series _ -> {}
         }
     }
 
@@ -117,17 +114,15 @@ public final class Storm {
             return;
         }
         Call call = setup.call(move).orElseThrow();
-        if (call instanceof Broadcast broadcast) {
-            propose(at, broadcast);
-        } else if (call instanceof Arrival lie && who == Move.MALLORY) {
-            members.tell(size + 1, at, fromStranger(lie.message()));
-        } else if (call instanceof Arrival lie && who > runningCount) {
-            members.tell(who, at, lie.message());
-        } else if (call instanceof Revoke revoke && who > soundCount) {
-            members.run(at, "revoke(" + revoke.serial() + ")", member -> member.revoke(revoke.serial()));
-        } else if (call instanceof Wait wait
-                && wait.until().isAfter(members.clock(at).instant())) {
-            members.setClock(at, wait.until());
+        switch (call) {
+            case Broadcast broadcast -> propose(at, broadcast);
+            case Arrival lie when who == Move.MALLORY -> members.tell(size + 1, at, fromStranger(lie.message()));
+            case Arrival lie when who > runningCount -> members.tell(who, at, lie.message());
+            case Revoke revoke
+            when who > soundCount ->
+                members.run(at, "revoke(" + revoke.serial() + ")", member -> member.revoke(revoke.serial()));
+            case Wait wait when wait.until().isAfter(members.clock(at).instant()) -> members.setClock(at, wait.until());
+            case Arrival _, Revoke _, Wait _ -> {}
         }
     }
 

@@ -73,21 +73,25 @@ final class Model {
 
     /** Applies the call to the model, and returns what the member must answer. */
     Expectation expect(Call call) {
-        if (call instanceof Broadcast broadcast) {
-            boolean refused = broadcast.payload().size() > group.maxPayload() || broadcasts == group.maxBroadcasts();
-            return Expectation.of(
-                    refused
-                            ? Step.REFUSE
-                            : new Step(Aspect.PROPOSE, new Slot(self, broadcasts++), broadcast.payload()));
-        } else if (call instanceof Arrival arrival) {
-            MessageValidity validity = validityOf(arrival);
-            return validity == MessageValidity.VALID ? count(arrival) : new Expectation(validity, List.of(), 0);
-        } else if (call instanceof Revoke revoke) {
-            revoked.add(revoke.serial());
-        } else if (call instanceof Wait wait && wait.until().isAfter(now)) {
-            now = wait.until();
-        }
-        return Expectation.of();
+        return switch (call) {
+            case Broadcast(Bytes payload) -> {
+                boolean refused = payload.size() > group.maxPayload() || broadcasts == group.maxBroadcasts();
+                yield Expectation.of(
+                        refused ? Step.REFUSE : new Step(Aspect.PROPOSE, new Slot(self, broadcasts++), payload));
+            }
+            case Arrival arrival -> {
+                MessageValidity validity = validityOf(arrival);
+                yield validity == MessageValidity.VALID ? count(arrival) : new Expectation(validity, List.of(), 0);
+            }
+            case Revoke(long serial) -> {
+                revoked.add(serial);
+                yield Expectation.of();
+            }
+            case Wait(Instant until) -> {
+                now = until.isAfter(now) ? until : now;
+                yield Expectation.of();
+            }
+        };
     }
 
     private MessageValidity validityOf(Arrival arrival) {

@@ -20,6 +20,7 @@ import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Mismatch.Fault;
 import gossipkit.tests.quorum.model.Model.Expectation;
 import gossipkit.tests.quorum.model.Model.Step;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -69,17 +70,21 @@ public final class Player {
     }
 
     public static Actions call(LoneMember<Quorum> member, Call call) {
-        if (call instanceof Broadcast broadcast) {
-            return member.call(QuorumWords.text(broadcast), called -> called.broadcast(broadcast.payload()));
-        } else if (call instanceof Arrival arrival) {
-            return member.receive(arrival.from(), arrival.message());
-        } else if (call instanceof Revoke revoke) {
-            member.run("revoke(" + revoke.serial() + ")", called -> called.revoke(revoke.serial()));
-        } else if (call instanceof Wait wait
-                && wait.until().isAfter(member.clock().instant())) {
-            member.setClock(wait.until());
-        }
-        return new Actions(List.of());
+        return switch (call) {
+            case Broadcast broadcast ->
+                member.call(QuorumWords.text(broadcast), called -> called.broadcast(broadcast.payload()));
+            case Arrival arrival -> member.receive(arrival.from(), arrival.message());
+            case Revoke(long serial) -> {
+                member.run("revoke(" + serial + ")", called -> called.revoke(serial));
+                yield new Actions(List.of());
+            }
+            case Wait(Instant until) -> {
+                if (until.isAfter(member.clock().instant())) {
+                    member.setClock(until);
+                }
+                yield new Actions(List.of());
+            }
+        };
     }
 
     /** {@code Ready x in node2#0 to node1..node4; Deliver x in node2#0}, or {@code nothing}. */

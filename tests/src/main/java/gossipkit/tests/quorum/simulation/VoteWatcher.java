@@ -85,24 +85,27 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
     @Override
     public void accept(TraceEvent event) {
         members.see(event);
-        if (event instanceof TraceEvent.Sent sent) {
-            inTransit.put(sent.number(), sent);
-            sends(sent.atMillis(), sent.from(), (QuorumMessage) sent.message());
-        } else if (event instanceof TraceEvent.Arrived arrived) {
-            arrives(arrived.atMillis(), inTransit.remove(arrived.number()));
-        } else if (event instanceof TraceEvent.Lost lost) {
-            inTransit.remove(lost.number());
-        } else if (event instanceof TraceEvent.Told told && told.action() instanceof Deliver deliver) {
-            delivered.put(told.member(), deliver.payload());
-            become(told.atMillis(), told.member(), DELIVERED_X + payloadIndex(deliver.payload()));
-        } else if (event instanceof TraceEvent.Called called
-                && called.call().equals(EquivocationScript.BECOMES_A_LIAR)) {
-            liars.add(called.member());
-            become(called.atMillis(), called.member(), LIES);
-        } else if (event instanceof TraceEvent.Crashed crash) {
-            crashed.add(crash.member());
-        } else if (event instanceof TraceEvent.Noted noted && noted.isRestart()) {
-            restarts(noted.atMillis(), noted.member().orElseThrow());
+        switch (event) {
+            case TraceEvent.Sent sent -> {
+                inTransit.put(sent.number(), sent);
+                sends(sent.atMillis(), sent.from(), (QuorumMessage) sent.message());
+            }
+            case TraceEvent.Arrived arrived -> arrives(arrived.atMillis(), inTransit.remove(arrived.number()));
+            case TraceEvent.Lost lost -> inTransit.remove(lost.number());
+            case TraceEvent.Told told
+            when told.action() instanceof Deliver deliver -> {
+                delivered.put(told.member(), deliver.payload());
+                become(told.atMillis(), told.member(), DELIVERED_X + payloadIndex(deliver.payload()));
+            }
+            case TraceEvent.Called called
+            when called.call().equals(EquivocationScript.BECOMES_A_LIAR) -> {
+                liars.add(called.member());
+                become(called.atMillis(), called.member(), LIES);
+            }
+            case TraceEvent.Crashed crash -> crashed.add(crash.member());
+            case TraceEvent.Noted noted
+            when noted.isRestart() -> restarts(noted.atMillis(), noted.member().orElseThrow());
+            case TraceEvent.Told _, TraceEvent.Called _, TraceEvent.Noted _ -> {}
         }
     }
 

@@ -52,15 +52,19 @@ final class VivaMember {
         for (Move move : moves) {
             stage.pass(STEP_MILLIS);
             Call call = history(move).calls().get(0);
-            if (call instanceof Broadcast broadcast) {
-                stage.called(QuorumWords.text(broadcast), member.broadcast(broadcast.payload()));
-            } else if (call instanceof Arrival arrival) {
-                stage.received(
-                        ((Message) move).sender(), arrival, member.handleMessage(arrival.from(), arrival.message()));
-            } else {
-                long serial = ((Revoke) call).serial();
-                member.revoke(serial);
-                stage.called("revoke(" + serial + ")", List.of());
+            switch (call) {
+                case Broadcast broadcast ->
+                    stage.called(QuorumWords.text(broadcast), member.broadcast(broadcast.payload()));
+                case Arrival arrival ->
+                    stage.received(
+                            ((Message) move).sender(),
+                            arrival,
+                            member.handleMessage(arrival.from(), arrival.message()));
+                case Revoke(long serial) -> {
+                    member.revoke(serial);
+                    stage.called("revoke(" + serial + ")", List.of());
+                }
+                case Call.Wait _ -> throw new IllegalArgumentException("a viva has no move that waits");
             }
         }
     }

@@ -59,14 +59,16 @@ final class ExpectedAnswer {
             }
         }
         List<RepairMessage> answer = Letter.messages(arrival.answer());
-        if (letter.message() instanceof Hashes hashes) {
-            demandAnswerTo(hashes, answer);
-        } else if (letter.message() instanceof Buckets buckets) {
-            demandMerged("S5.merged");
-            demandAnswerTo(buckets, answer);
-        } else {
-            demandMerged("S6.merged");
-            demandSilence("S6.no-answer", "no answer to Entries", answer);
+        switch (letter.message()) {
+            case Hashes hashes -> demandAnswerTo(hashes, answer);
+            case Buckets buckets -> {
+                demandMerged("S5.merged");
+                demandAnswerTo(buckets, answer);
+            }
+            case Entries _ -> {
+                demandMerged("S6.merged");
+                demandSilence("S6.no-answer", "no answer to Entries", answer);
+            }
         }
     }
 

@@ -59,14 +59,13 @@ public final class Words {
 
     /** The same without its kind. */
     static String content(RepairMessage message) {
-        if (message instanceof Hashes hashes) {
-            Map<String, Bytes> all = hashes.hashes();
-            return "of " + nodes(all.keySet())
-                    + (all.size() == 1 ? ": " + all.values().iterator().next() : "");
-        } else if (message instanceof Buckets buckets) {
-            return paths(buckets.buckets()) + " with " + of(buckets.entries());
-        }
-        return "with " + of(((Entries) message).entries());
+        return switch (message) {
+            case Hashes(Map<String, Bytes> all) ->
+                "of " + nodes(all.keySet())
+                        + (all.size() == 1 ? ": " + all.values().iterator().next() : "");
+            case Buckets buckets -> paths(buckets.buckets()) + " with " + of(buckets.entries());
+            case Entries entries -> "with " + of(entries.entries());
+        };
     }
 
     /** {@code leo=01@1, zoe=deleted@2}. */

@@ -191,9 +191,11 @@ public final class Member {
 
     /** The last call should have sent that message, and no other of its kind. */
     public void demandSent(Actions actions, Address to, RumourMessage message) {
-        String clause = message instanceof Known
-                ? "K1.one-known"
-                : message instanceof Push ? "Q2.one-push" : "Q1.one-pull-and-nothing-else";
+        String clause = switch (message) {
+            case Known _ -> "K1.one-known";
+            case Push _ -> "Q2.one-push";
+            case Pull _ -> "Q1.one-pull-and-nothing-else";
+        };
         demand(actions, found -> Demands.demandSent(clause, found, to, message), clause.substring(0, 2));
     }
 

@@ -125,12 +125,10 @@ final class WatchedMember implements Rumours {
     public List<RumourAction> handleMessage(Address from, RumourMessage message) {
         Instant now = clock.instant();
         return follow(member.handleMessage(from, message), (model, actions) -> {
-            if (message instanceof Push push) {
-                model.gets(from, push, now, actions);
-            } else if (message instanceof Known known) {
-                model.gets(known, actions);
-            } else {
-                model.gets(from, (Pull) message, now, actions);
+            switch (message) {
+                case Push push -> model.gets(from, push, now, actions);
+                case Known known -> model.gets(known, actions);
+                case Pull pull -> model.gets(from, pull, now, actions);
             }
         });
     }

@@ -40,16 +40,26 @@ final class DeliveryWatcher extends MembersWatcher<Rumours> {
     @Override
     public void accept(TraceEvent event) {
         members.see(event);
-        if (event instanceof TraceEvent.Noted noted && noted.isRestart()) {
-            heard.remove(noted.member().orElseThrow());
-        } else if (event instanceof TraceEvent.Told told && told.action() instanceof Deliver deliver) {
-            heard.computeIfAbsent(told.member(), member -> new HashSet<>())
-                    .add(deliver.rumour().id());
-            if (rumours.add(deliver.rumour().id())) {
-                newsMillis = OptionalLong.of(told.atMillis());
+        switch (event) {
+            case TraceEvent.Noted noted
+            when noted.isRestart() -> heard.remove(noted.member().orElseThrow());
+            case TraceEvent.Told told
+            when told.action() instanceof Deliver deliver -> {
+                heard.computeIfAbsent(told.member(), member -> new HashSet<>())
+                        .add(deliver.rumour().id());
+                if (rumours.add(deliver.rumour().id())) {
+                    newsMillis = OptionalLong.of(told.atMillis());
+                }
+                heard.forEach((member, ids) ->
+                        members.become(told.atMillis(), members.numberOf(member), ids.equals(rumours) ? ALL : SOME));
             }
-            heard.forEach((member, ids) ->
-                    members.become(told.atMillis(), members.numberOf(member), ids.equals(rumours) ? ALL : SOME));
+            case TraceEvent.Called _,
+                    TraceEvent.Sent _,
+                    TraceEvent.Arrived _,
+                    TraceEvent.Lost _,
+                    TraceEvent.Told _,
+                    TraceEvent.Crashed _,
+                    TraceEvent.Noted _ -> {}
         }
     }
 }

@@ -6,6 +6,7 @@ import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
 import gossipkit.sim.TraceEvent.Arrived;
 import gossipkit.sim.TraceEvent.Called;
+import gossipkit.sim.TraceEvent.Crashed;
 import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
@@ -48,21 +49,21 @@ final class RumourWatcher extends MembersWatcher<Rumours> {
     @Override
     public void accept(TraceEvent event) {
         members.see(event);
-        if (event instanceof Sent sent) {
-            senders.put(sent.number(), sent.from());
-        } else if (event instanceof Lost lost) {
-            senders.remove(lost.number());
-        } else if (event instanceof Arrived arrived) {
-            teller = members.numberOf(senders.remove(arrived.number()));
-        } else if (event instanceof Called) {
-            teller = NOBODY;
-        } else if (event instanceof Noted noted && noted.isRestart()) {
-            hear(event.atMillis(), members.numberOf(noted.member().orElseThrow()), NOBODY);
-        } else if (event instanceof Told told
-                && told.action() instanceof Deliver deliver
-                && deliver.rumour().id().equals(rumour)) {
-            newsMillis = newsMillis.isEmpty() ? OptionalLong.of(event.atMillis()) : newsMillis;
-            hear(event.atMillis(), members.numberOf(told.member()), teller);
+        switch (event) {
+            case Sent sent -> senders.put(sent.number(), sent.from());
+            case Lost lost -> senders.remove(lost.number());
+            case Arrived arrived -> teller = members.numberOf(senders.remove(arrived.number()));
+            case Called _ -> teller = NOBODY;
+            case Noted noted
+            when noted.isRestart() ->
+                hear(event.atMillis(), members.numberOf(noted.member().orElseThrow()), NOBODY);
+            case Told told
+            when told.action() instanceof Deliver deliver
+                    && deliver.rumour().id().equals(rumour) -> {
+                newsMillis = newsMillis.isEmpty() ? OptionalLong.of(event.atMillis()) : newsMillis;
+                hear(event.atMillis(), members.numberOf(told.member()), teller);
+            }
+            case Noted _, Told _, Crashed _ -> {}
         }
     }
 

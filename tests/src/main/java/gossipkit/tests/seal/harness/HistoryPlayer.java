@@ -86,24 +86,22 @@ final class HistoryPlayer {
     }
 
     private void play(Move move) {
-        if (move instanceof Wait wait) {
-            scene.pass(Math.min(wait.millis(), scene.nowMillis() > LATE_MILLIS ? 1L << Integer.SIZE : Long.MAX_VALUE));
-        } else if (move instanceof Neighbour next) {
-            neighbour = next.name();
-        } else if (move instanceof Aged next) {
-            age = next.age();
-        } else if (move instanceof Forge next) {
-            forgery = next.way();
-        } else if (move instanceof Saying next) {
-            payload = next.payload();
-        } else if (move instanceof Sealing sealing) {
-            IntStream.range(0, sealing.messages()).forEach(count -> seal());
-        } else if (move instanceof Message message) {
-            send(message);
-        } else if (move instanceof Again again && !sealed.isEmpty()) {
-            deliver(sealed.get(Math.max(0, sealed.size() - 1 - again.back())));
-        } else if (move instanceof Copy && lastDelivered != null) {
-            deliver(lastDelivered);
+        switch (move) {
+            case Wait wait ->
+                scene.pass(
+                        Math.min(wait.millis(), scene.nowMillis() > LATE_MILLIS ? 1L << Integer.SIZE : Long.MAX_VALUE));
+            case Neighbour next -> neighbour = next.name();
+            case Aged next -> age = next.age();
+            case Forge next -> forgery = next.way();
+            case Saying next -> payload = next.payload();
+            case Sealing sealing -> IntStream.range(0, sealing.messages()).forEach(count -> seal());
+            case Message message -> send(message);
+            case Again again
+            when !sealed.isEmpty() -> deliver(sealed.get(Math.max(0, sealed.size() - 1 - again.back())));
+            case Copy _ when lastDelivered != null -> deliver(lastDelivered);
+            case Again _, Copy _ -> {}
+            // The constructor has read the settings, and has replaced each series with its parts.
+            case Window _, MaxAge _, PeerRate _, TotalRate _, Cluster _, ClockStart _, Burst _, Crowd _ -> {}
         }
     }
 

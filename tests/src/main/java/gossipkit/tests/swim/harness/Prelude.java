@@ -3,6 +3,9 @@ package gossipkit.tests.swim.harness;
 import gossipkit.sim.TraceEvent;
 import gossipkit.sim.TraceEvent.Arrived;
 import gossipkit.sim.TraceEvent.Called;
+import gossipkit.sim.TraceEvent.Crashed;
+import gossipkit.sim.TraceEvent.Lost;
+import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.sim.TraceEvent.Told;
 import gossipkit.swim.GossipMessage;
@@ -61,9 +64,11 @@ final class Prelude {
     }
 
     private void mayEndBefore(TraceEvent next, int index) {
-        boolean goesOn = next instanceof Told
-                || next instanceof Arrived
-                || next instanceof Sent sent && actor.equals(Optional.of(sent.from()));
+        boolean goesOn = switch (next) {
+            case Told _, Arrived _ -> true;
+            case Sent sent -> actor.equals(Optional.of(sent.from()));
+            case Called _, Lost _, Crashed _, Noted _ -> false;
+        };
         Optional<String> told = told();
         if (!goesOn && underWay.isEmpty() && open.isEmpty() && told.isPresent()) {
             soFar = new Story.Prelude(index, told.get() + (pings < 2 ? "" : ", and " + pings + " Pings are answered"));
@@ -87,18 +92,20 @@ final class Prelude {
     }
 
     private boolean isFair(TraceEvent event) {
-        if (event instanceof Called called) {
-            actor = Optional.of(called.member());
-            return FAIR_CALL.matcher(called.call()).matches();
-        } else if (event instanceof Arrived arrived) {
-            arrive(underWay.remove(arrived.number()));
-            return true;
-        } else if (event instanceof Sent sent) {
-            return sent.message() instanceof GossipMessage && isFair(sent);
-        } else if (event instanceof Told told && told.action() instanceof TracedRun.OnlyTimers) {
-            return true;
-        }
-        return Change.of(event).filter(this::isFair).isPresent();
+        return switch (event) {
+            case Called called -> {
+                actor = Optional.of(called.member());
+                yield FAIR_CALL.matcher(called.call()).matches();
+            }
+            case Arrived arrived -> {
+                arrive(underWay.remove(arrived.number()));
+                yield true;
+            }
+            case Sent sent -> sent.message() instanceof GossipMessage && isFair(sent);
+            case Told told when told.action() instanceof TracedRun.OnlyTimers -> true;
+            case Told _, Lost _, Crashed _, Noted _ ->
+                Change.of(event).filter(this::isFair).isPresent();
+        };
     }
 
     private boolean isFair(Change change) {

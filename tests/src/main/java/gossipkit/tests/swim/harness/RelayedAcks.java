@@ -2,10 +2,12 @@ package gossipkit.tests.swim.harness;
 
 import gossipkit.net.Address;
 import gossipkit.swim.GossipAction.Send;
-import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.MemberId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,14 +32,16 @@ final class RelayedAcks {
 
     /** What is wrong with the Acks that a relay sends when one has come, or does not send. */
     Optional<String> brokenBy(SwimStep step) {
-        GossipMessage message = step.message().orElse(null);
         Actions actions = new Actions(step.actions());
-        if (message instanceof PingReq request && !request.target().equals(step.member())) {
-            note(step, request, actions);
-        } else if (message instanceof Ack ack) {
-            return brokenBy(step, ack, actions.sends(Ack.class));
-        }
-        return Optional.empty();
+        return step.message().flatMap(message -> switch (message) {
+            case PingReq request
+            when !request.target().equals(step.member()) -> {
+                note(step, request, actions);
+                yield Optional.empty();
+            }
+            case Ack ack -> brokenBy(step, ack, actions.sends(Ack.class));
+            case PingReq _, Ping _, Gossip _, SyncRequest _, Sync _ -> Optional.empty();
+        });
     }
 
     private void note(SwimStep step, PingReq asked, Actions actions) {

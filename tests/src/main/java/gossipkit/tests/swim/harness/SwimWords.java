@@ -7,6 +7,8 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -82,21 +84,20 @@ public final class SwimWords implements TracedRun.Words {
     }
 
     private static List<String> about(GossipMessage message) {
-        if (message instanceof PingReq request) {
-            return List.of(request.target().value());
-        }
-        return message instanceof Ack ack ? List.of(ack.from().value()) : List.of();
+        return switch (message) {
+            case PingReq request -> List.of(request.target().value());
+            case Ack ack -> List.of(ack.from().value());
+            case Ping _, Gossip _, SyncRequest _, Sync _ -> List.of();
+        };
     }
 
     private static String label(GossipMessage message, String sender) {
-        if (message instanceof Ping ping) {
-            return "Ping " + ping.seq();
-        } else if (message instanceof Ack ack) {
-            return "Ack " + ack.seq() + (ack.from().value().equals(sender) ? "" : " of " + ack.from());
-        } else if (message instanceof PingReq request) {
-            return "PingReq " + request.seq() + " " + request.target();
-        }
-        return message.getClass().getSimpleName();
+        return switch (message) {
+            case Ping ping -> "Ping " + ping.seq();
+            case Ack ack -> "Ack " + ack.seq() + (ack.from().value().equals(sender) ? "" : " of " + ack.from());
+            case PingReq request -> "PingReq " + request.seq() + " " + request.target();
+            case Gossip _, SyncRequest _, Sync _ -> message.getClass().getSimpleName();
+        };
     }
 
     private static Claim claim(MemberUpdate update) {

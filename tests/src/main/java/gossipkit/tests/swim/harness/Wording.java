@@ -8,8 +8,11 @@ import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
 import java.math.BigDecimal;
@@ -93,14 +96,12 @@ public final class Wording {
 
     /** {@code Ping 7}, {@code Ack 7 of node2}, {@code PingReq 7 for node3}, {@code Gossip}; without the updates. */
     public static String nameOf(GossipMessage message) {
-        if (message instanceof Ping ping) {
-            return "Ping " + ping.seq();
-        } else if (message instanceof Ack ack) {
-            return "Ack " + ack.seq() + " of " + ack.from();
-        } else if (message instanceof PingReq request) {
-            return "PingReq " + request.seq() + " for " + request.target();
-        }
-        return message.getClass().getSimpleName();
+        return switch (message) {
+            case Ping ping -> "Ping " + ping.seq();
+            case Ack ack -> "Ack " + ack.seq() + " of " + ack.from();
+            case PingReq request -> "PingReq " + request.seq() + " for " + request.target();
+            case Gossip _, SyncRequest _, Sync _ -> message.getClass().getSimpleName();
+        };
     }
 
     /** The message and what it carries. */
@@ -111,14 +112,13 @@ public final class Wording {
 
     /** One action. */
     public static String of(GossipAction action) {
-        if (action instanceof Send send) {
-            return of(send.message()) + " to " + receiver(send.to());
-        } else if (action instanceof ScheduleTimer timer) {
-            return "a timer of " + of(timer.delay());
-        }
-        MembershipChange change = (MembershipChange) action;
-        return "MembershipChange(" + change.member() + ", "
-                + change.oldState().map(Object::toString).orElse("empty") + ", " + change.newState() + ")";
+        return switch (action) {
+            case Send send -> of(send.message()) + " to " + receiver(send.to());
+            case ScheduleTimer timer -> "a timer of " + of(timer.delay());
+            case MembershipChange change ->
+                "MembershipChange(" + change.member() + ", "
+                        + change.oldState().map(Object::toString).orElse("empty") + ", " + change.newState() + ")";
+        };
     }
 
     /** Some actions, or {@code nothing}. */
@@ -137,14 +137,12 @@ public final class Wording {
     }
 
     private static String fieldsOf(GossipMessage message) {
-        if (message instanceof Ping ping) {
-            return "Ping " + ping.seq() + " (from " + ping.from() + ")";
-        } else if (message instanceof Ack ack) {
-            return "Ack " + ack.seq() + " of " + ack.from();
-        } else if (message instanceof PingReq request) {
-            return "PingReq " + request.seq() + " " + request.target() + " (from " + request.from() + ")";
-        }
-        return nameOf(message);
+        return switch (message) {
+            case Ping ping -> "Ping " + ping.seq() + " (from " + ping.from() + ")";
+            case PingReq request ->
+                "PingReq " + request.seq() + " " + request.target() + " (from " + request.from() + ")";
+            case Ack _, Gossip _, SyncRequest _, Sync _ -> nameOf(message);
+        };
     }
 
     /** {@code 2: [Ping 1 to node2, Gossip to node3]}. */

@@ -11,6 +11,7 @@ import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
@@ -222,15 +223,14 @@ final class SentMessages {
     private Clause clauseAgainst(GossipMessage message) {
         if (view.hasLeft()) {
             return Clause.L2_NO_OTHER_MESSAGE;
-        } else if (message instanceof Gossip) {
-            return Clause.G4_NO_OTHER_GOSSIP;
-        } else if (message instanceof Ping) {
-            return Clause.P1_NO_OTHER_PING;
-        } else if (message instanceof PingReq) {
-            return Clause.P4_ONCE_AT_TIMEOUT;
-        } else if (message instanceof Ack) {
-            return Clause.P3_NO_OTHER_ACK;
         }
-        return message instanceof Sync ? Clause.J2 : Clause.J1_NOTHING_ELSE;
+        return switch (message) {
+            case Gossip _ -> Clause.G4_NO_OTHER_GOSSIP;
+            case Ping _ -> Clause.P1_NO_OTHER_PING;
+            case PingReq _ -> Clause.P4_ONCE_AT_TIMEOUT;
+            case Ack _ -> Clause.P3_NO_OTHER_ACK;
+            case Sync _ -> Clause.J2;
+            case SyncRequest _ -> Clause.J1_NOTHING_ELSE;
+        };
     }
 }

@@ -105,15 +105,13 @@ final class Company {
     }
 
     private static GossipMessage with(GossipMessage message, List<MemberUpdate> claims) {
-        if (message instanceof Ping ping) {
-            return new Ping(ping.seq(), ping.from(), claims);
-        } else if (message instanceof Ack ack) {
-            return new Ack(ack.seq(), ack.from(), claims);
-        } else if (message instanceof PingReq request) {
-            return new PingReq(request.seq(), request.from(), request.target(), claims);
-        } else if (message instanceof SyncRequest request) {
-            return new SyncRequest(request.from(), claims);
-        }
-        return message instanceof Sync ? new Sync(claims) : new Gossip(claims);
+        return switch (message) {
+            case Ping ping -> new Ping(ping.seq(), ping.from(), claims);
+            case Ack ack -> new Ack(ack.seq(), ack.from(), claims);
+            case PingReq request -> new PingReq(request.seq(), request.from(), request.target(), claims);
+            case SyncRequest request -> new SyncRequest(request.from(), claims);
+            case Sync _ -> new Sync(claims);
+            case Gossip _ -> new Gossip(claims);
+        };
     }
 }

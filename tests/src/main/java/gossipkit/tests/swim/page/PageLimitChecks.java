@@ -16,6 +16,7 @@ import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
@@ -84,10 +85,12 @@ public class PageLimitChecks {
     }
 
     private static boolean counts(GossipMessage message, boolean inAnswerToPingReq) {
-        boolean isRelayed = message instanceof Ack ack
-                ? !ack.from().equals(NODE1.id())
-                : message instanceof Ping && inAnswerToPingReq;
-        return !isRelayed && !(message instanceof PingReq) && !(message instanceof SyncRequest);
+        return switch (message) {
+            case Ack ack -> ack.from().equals(NODE1.id());
+            case Ping _ -> !inAnswerToPingReq;
+            case PingReq _, SyncRequest _ -> false;
+            case Gossip _, Sync _ -> true;
+        };
     }
 
     /** Makes each kind of call in a cluster of 3, 12 or 21, and passes on what it returns. */

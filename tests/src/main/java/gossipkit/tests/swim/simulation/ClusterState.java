@@ -134,31 +134,37 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
     public void accept(TraceEvent event) {
         passTo(event.atMillis());
         Change.of(event).ifPresent(this::believe);
-        if (event instanceof TraceEvent.Sent sent) {
-            hops.send(sent.number(), numberOf(sent.from()));
-            change(sent.atMillis(), numberOf(sent.from()), ProcessState.OUTSIDE::equals, ProcessState.RUNNING);
-            // A seed joins nobody: it is a member as soon as another one asks it.
-            sent.to()
-                    .filter(seed -> isBootstrapping)
-                    .ifPresent(seed -> change(
-                            sent.atMillis(), numberOf(seed), ProcessState.OUTSIDE::equals, ProcessState.RUNNING));
-        } else if (event instanceof TraceEvent.Arrived arrived) {
-            isBootstrapping = false;
-            hops.arrive(arrived.number());
-        } else if (event instanceof TraceEvent.Lost lost) {
-            hops.lose(lost.number());
-        } else if (event instanceof TraceEvent.Called called) {
-            isBootstrapping = called.call().contains("bootstrap(");
-            hops.call();
-            if (called.isLeave()) {
-                change(called.atMillis(), numberOf(called.member()), state -> true, ProcessState.LEFT);
+        switch (event) {
+            case TraceEvent.Sent sent -> {
+                hops.send(sent.number(), numberOf(sent.from()));
+                change(sent.atMillis(), numberOf(sent.from()), ProcessState.OUTSIDE::equals, ProcessState.RUNNING);
+                // A seed joins nobody: it is a member as soon as another one asks it.
+                sent.to()
+                        .filter(seed -> isBootstrapping)
+                        .ifPresent(seed -> change(
+                                sent.atMillis(), numberOf(seed), ProcessState.OUTSIDE::equals, ProcessState.RUNNING));
             }
-        } else if (event instanceof TraceEvent.Crashed crashed) {
-            int member = numberOf(crashed.member());
-            pauses.forget(member);
-            change(crashed.atMillis(), member, state -> state != ProcessState.LEFT, ProcessState.CRASHED);
-        } else if (event instanceof TraceEvent.Noted noted && noted.member().isPresent()) {
-            note(noted, numberOf(noted.member().get()));
+            case TraceEvent.Arrived arrived -> {
+                isBootstrapping = false;
+                hops.arrive(arrived.number());
+            }
+            case TraceEvent.Lost lost -> hops.lose(lost.number());
+            case TraceEvent.Called called -> {
+                isBootstrapping = called.call().contains("bootstrap(");
+                hops.call();
+                if (called.isLeave()) {
+                    change(called.atMillis(), numberOf(called.member()), state -> true, ProcessState.LEFT);
+                }
+            }
+            case TraceEvent.Crashed crashed -> {
+                int member = numberOf(crashed.member());
+                pauses.forget(member);
+                change(crashed.atMillis(), member, state -> state != ProcessState.LEFT, ProcessState.CRASHED);
+            }
+            case TraceEvent.Noted noted
+            when noted.member().isPresent() ->
+                note(noted, numberOf(noted.member().get()));
+            case TraceEvent.Noted _, TraceEvent.Told _ -> {}
         }
     }
 

@@ -109,13 +109,13 @@ public final class PoolMember {
     }
 
     private static Object ofSlowPool(GossipAction action) {
-        if (action instanceof GossipAction.Send send) {
-            return new SlowSend(send.to(), new SlowMessage(send.message()));
-        }
-        if (action instanceof ScheduleTimer timer) {
-            return withPoolPrefix(SLOW, timer);
-        }
-        return action instanceof MembershipChange change ? new PoolChange(change, false) : action;
+        return switch (action) {
+            case GossipAction.Send send -> new SlowSend(send.to(), new SlowMessage(send.message()));
+            case ScheduleTimer timer -> withPoolPrefix(SLOW, timer);
+            case MembershipChange change -> new PoolChange(change, false);
+            // The simulator reports this bug of the member.
+            case null -> null;
+        };
     }
 
     private static ScheduleTimer withPoolPrefix(String pool, ScheduleTimer timer) {

@@ -69,37 +69,36 @@ public final class PacketWriter {
     }
 
     private static byte[] bytes(Packet packet) {
-        if (packet instanceof Packet.Ping ping) {
-            return sender(new Fields().with("SeqNo", ping.seq()).with("Node", ping.node()), ping.sender())
-                    .toMessage(Type.PING);
-        } else if (packet instanceof Packet.PingReq request) {
-            Fields fields = new Fields()
-                    .with("SeqNo", request.seq())
-                    .with("Target", IpAddress.bytes(request.target()))
-                    .with("Port", request.target().port())
-                    .with("Node", request.node())
-                    .with("Nack", request.nack());
-            return sender(fields, request.sender()).toMessage(Type.PING_REQ);
-        } else if (packet instanceof Packet.Ack ack) {
-            return new Fields().with("SeqNo", ack.seq()).with("Payload", "").toMessage(Type.ACK);
-        } else if (packet instanceof Packet.Nack nack) {
-            return new Fields().with("SeqNo", nack.seq()).toMessage(Type.NACK);
-        } else if (packet instanceof Alive alive) {
-            return aliveFields("Node", alive).toMessage(Type.ALIVE);
-        } else if (packet instanceof Packet.Suspect suspect) {
-            return accusation(suspect, suspect.from()).toMessage(Type.SUSPECT);
-        } else if (packet instanceof Packet.Dead dead) {
-            return accusation(dead, dead.from()).toMessage(Type.DEAD);
-        } else if (packet instanceof Packet.Refusal refusal) {
-            return new Fields().with("Error", refusal.reason()).toMessage(Type.REFUSAL);
-        } else if (packet instanceof Packet.User user) {
-            byte[] content = user.content().toArray();
-            return ByteBuffer.allocate(1 + content.length)
-                    .put(Type.USER)
-                    .put(content)
-                    .array();
-        }
-        return exchange((Exchange) packet);
+        return switch (packet) {
+            case Packet.Ping ping ->
+                sender(new Fields().with("SeqNo", ping.seq()).with("Node", ping.node()), ping.sender())
+                        .toMessage(Type.PING);
+            case Packet.PingReq request -> {
+                Fields fields = new Fields()
+                        .with("SeqNo", request.seq())
+                        .with("Target", IpAddress.bytes(request.target()))
+                        .with("Port", request.target().port())
+                        .with("Node", request.node())
+                        .with("Nack", request.nack());
+                yield sender(fields, request.sender()).toMessage(Type.PING_REQ);
+            }
+            case Packet.Ack(long seq) ->
+                new Fields().with("SeqNo", seq).with("Payload", "").toMessage(Type.ACK);
+            case Packet.Nack(long seq) -> new Fields().with("SeqNo", seq).toMessage(Type.NACK);
+            case Alive alive -> aliveFields("Node", alive).toMessage(Type.ALIVE);
+            case Packet.Suspect suspect -> accusation(suspect, suspect.from()).toMessage(Type.SUSPECT);
+            case Packet.Dead dead -> accusation(dead, dead.from()).toMessage(Type.DEAD);
+            case Packet.Refusal(String reason) ->
+                new Fields().with("Error", reason).toMessage(Type.REFUSAL);
+            case Packet.User user -> {
+                byte[] content = user.content().toArray();
+                yield ByteBuffer.allocate(1 + content.length)
+                        .put(Type.USER)
+                        .put(content)
+                        .array();
+            }
+            case Exchange exchange -> exchange(exchange);
+        };
     }
 
     private static Fields sender(Fields fields, Optional<Sender> sender) {

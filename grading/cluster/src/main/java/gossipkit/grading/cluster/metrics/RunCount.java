@@ -2,11 +2,13 @@ package gossipkit.grading.cluster.metrics;
 
 import gossipkit.sim.Sites;
 import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Arrived;
 import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Crashed;
 import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.simulation.Watcher;
@@ -64,23 +66,23 @@ public final class RunCount implements Consumer<TraceEvent> {
         census.accept(event);
         swim.ifPresent(count -> count.see(event, split));
         siteBeliefs.ifPresent(count -> count.see(event));
-        if (event instanceof Sent sent) {
-            long bytes = traffic.send(sent.message());
-            boolean leavesSite =
-                    sent.to().filter(to -> areApart(sent.from(), to)).isPresent();
-            messagesBetweenSites += leavesSite ? 1 : 0;
-            rounds.send(leavesSite ? bytes : 0);
-        } else if (event instanceof Lost lost) {
-            traffic.lose(lost.why());
-            rounds.lose();
-        } else if (event instanceof Called called && called.isLeave()) {
-            disturb(new Happening(List.of(called.member()), "left"), called.atMillis());
-        } else if (event instanceof Crashed crashed) {
-            disturb(new Happening(List.of(crashed.member()), "crashed"), crashed.atMillis());
-        } else if (event instanceof Noted noted) {
-            note(noted);
-        } else {
-            look(event.atMillis());
+        switch (event) {
+            case Sent sent -> {
+                long bytes = traffic.send(sent.message());
+                boolean leavesSite =
+                        sent.to().filter(to -> areApart(sent.from(), to)).isPresent();
+                messagesBetweenSites += leavesSite ? 1 : 0;
+                rounds.send(leavesSite ? bytes : 0);
+            }
+            case Lost lost -> {
+                traffic.lose(lost.why());
+                rounds.lose();
+            }
+            case Called called
+            when called.isLeave() -> disturb(new Happening(List.of(called.member()), "left"), called.atMillis());
+            case Crashed crashed -> disturb(new Happening(List.of(crashed.member()), "crashed"), crashed.atMillis());
+            case Noted noted -> note(noted);
+            case Called _, Arrived _, Told _ -> look(event.atMillis());
         }
     }
 

@@ -11,6 +11,8 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import java.util.ArrayList;
@@ -73,21 +75,27 @@ final class Bridge {
     }
 
     private Optional<Delivery> delivery(Address source, Packet packet, List<MemberUpdate> claims) {
-        if (packet instanceof Packet.Ping ping) {
-            Address from = ping.sender().map(Sender::address).orElse(source);
-            // After a restart with another name, somebody may still ask for the old one.
-            return Optional.of(new Delivery(from, new Ping(ping.seq(), asker(ping.sender(), from), claims)))
-                    .filter(delivery -> ping.node().isEmpty() || ping.node().equals(self.value()));
-        } else if (packet instanceof Packet.PingReq request && !request.node().isBlank()) {
-            Address from = request.sender().map(Sender::address).orElse(source);
-            return Optional.of(new Delivery(
-                    from,
-                    new PingReq(request.seq(), asker(request.sender(), from), new MemberId(request.node()), claims)));
-        } else if (packet instanceof Packet.Ack ack) {
-            return question(ack.seq())
-                    .map(question -> new Delivery(source, new Ack(question.seq(), question.target(), claims)));
-        }
-        return Optional.empty();
+        return switch (packet) {
+            case Packet.Ping ping -> {
+                Address from = ping.sender().map(Sender::address).orElse(source);
+                // After a restart with another name, somebody may still ask for the old one.
+                boolean isForThisMember = ping.node().isEmpty() || ping.node().equals(self.value());
+                Delivery delivery = new Delivery(from, new Ping(ping.seq(), asker(ping.sender(), from), claims));
+                yield isForThisMember ? Optional.of(delivery) : Optional.empty();
+            }
+            case Packet.PingReq request
+            when !request.node().isBlank() -> {
+                Address from = request.sender().map(Sender::address).orElse(source);
+                yield Optional.of(new Delivery(
+                        from,
+                        new PingReq(
+                                request.seq(), asker(request.sender(), from), new MemberId(request.node()), claims)));
+            }
+            case Packet.Ack(long seq) ->
+                question(seq).map(question -> new Delivery(source, new Ack(question.seq(), question.target(), claims)));
+            case Packet.PingReq _, Packet.Nack _, Packet.Claim _, Packet.User _, Packet.Refusal _, Packet.Exchange _ ->
+                Optional.empty();
+        };
     }
 
     private MemberId asker(Optional<Sender> asker, Address from) {
@@ -105,20 +113,23 @@ final class Bridge {
     /** What goes to an address in place of a message of the protocol; nothing if it would say nothing there. */
     List<Packet> packets(Address to, GossipMessage message, long nowNanos) {
         List<Packet> packets = new ArrayList<>();
-        if (message instanceof Ping ping) {
-            String target = hearsay.nameAt(to).orElse("");
-            long number = ask(ping.seq(), new MemberId(target.isEmpty() ? to.toString() : target), true, nowNanos);
-            packets.add(new Packet.Ping(number, target, Optional.of(sender)));
-        } else if (message instanceof PingReq request) {
-            Optional<Address> target = hearsay.addressOf(request.target().value());
-            target.ifPresent(where -> packets.add(new Packet.PingReq(
-                    ask(request.seq(), request.target(), false, nowNanos),
-                    request.target().value(),
-                    where,
-                    false,
-                    Optional.of(sender))));
-        } else if (message instanceof Ack ack) {
-            packets.add(new Packet.Ack(ack.seq()));
+        switch (message) {
+            case Ping ping -> {
+                String target = hearsay.nameAt(to).orElse("");
+                long number = ask(ping.seq(), new MemberId(target.isEmpty() ? to.toString() : target), true, nowNanos);
+                packets.add(new Packet.Ping(number, target, Optional.of(sender)));
+            }
+            case PingReq request -> {
+                Optional<Address> target = hearsay.addressOf(request.target().value());
+                target.ifPresent(where -> packets.add(new Packet.PingReq(
+                        ask(request.seq(), request.target(), false, nowNanos),
+                        request.target().value(),
+                        where,
+                        false,
+                        Optional.of(sender))));
+            }
+            case Ack ack -> packets.add(new Packet.Ack(ack.seq()));
+            case Gossip _, SyncRequest _, Sync _ -> {}
         }
         message.updates().forEach(update -> hearsay.told(update).ifPresent(packets::add));
         return packets;

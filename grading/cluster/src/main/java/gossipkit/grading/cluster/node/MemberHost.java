@@ -12,7 +12,9 @@ import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
@@ -88,27 +90,30 @@ final class MemberHost {
     private Optional<Packet> carryOut(List<GossipAction> actions, Optional<String> source, Optional<Address> stream) {
         Optional<Packet> answer = Optional.empty();
         for (GossipAction action : actions) {
-            if (action instanceof Send send && stream.filter(send.to()::equals).isPresent()) {
-                answer = answer(send.message());
-            } else if (action instanceof Send send) {
-                send(send.to(), send.message());
-            } else if (action instanceof ScheduleTimer timer) {
-                loop.after(
-                        timer.delay(),
-                        () -> act("handleTimer(\"" + timer.name() + "\")", member -> member.handleTimer(timer.name())));
-            } else if (action instanceof MembershipChange change) {
-                trace.told(change);
-                listener.changed(Change.of(Instant.now(), change, source));
+            switch (action) {
+                case Send send when stream.filter(send.to()::equals).isPresent() -> answer = answer(send.message());
+                case Send send -> send(send.to(), send.message());
+                case ScheduleTimer timer ->
+                    loop.after(
+                            timer.delay(),
+                            () -> act(
+                                    "handleTimer(\"" + timer.name() + "\")",
+                                    member -> member.handleTimer(timer.name())));
+                case MembershipChange change -> {
+                    trace.told(change);
+                    listener.changed(Change.of(Instant.now(), change, source));
+                }
             }
         }
         return answer;
     }
 
     private Optional<Packet> answer(GossipMessage message) {
-        if (message instanceof Sync sync) {
-            return Optional.of(bridge.exchange(sync.updates(), false, application));
-        }
-        return message instanceof Ack ack ? Optional.of(new Packet.Ack(ack.seq())) : Optional.empty();
+        return switch (message) {
+            case Sync sync -> Optional.of(bridge.exchange(sync.updates(), false, application));
+            case Ack ack -> Optional.of(new Packet.Ack(ack.seq()));
+            case Ping _, PingReq _, Gossip _, SyncRequest _ -> Optional.empty();
+        };
     }
 
     private void send(Address to, GossipMessage message) {
@@ -202,12 +207,22 @@ final class MemberHost {
             long nowNanos = System.nanoTime();
             loop.execute(() -> {
                 for (Packet packet : packets) {
-                    if (packet instanceof Packet.Ack ack) {
-                        bridge.question(ack.seq())
-                                .filter(Bridge.Question::direct)
-                                .ifPresent(question -> traffic.answer(nowNanos - question.askedNanos()));
-                    } else if (packet instanceof Packet.PingReq request && request.nack()) {
-                        promiseNack(request.sender().map(Packet.Sender::address).orElse(from), request.seq());
+                    switch (packet) {
+                        case Packet.Ack ack ->
+                            bridge.question(ack.seq())
+                                    .filter(Bridge.Question::direct)
+                                    .ifPresent(question -> traffic.answer(nowNanos - question.askedNanos()));
+                        case Packet.PingReq request
+                        when request.nack() ->
+                            promiseNack(
+                                    request.sender().map(Packet.Sender::address).orElse(from), request.seq());
+                        case Packet.Ping _,
+                                Packet.PingReq _,
+                                Packet.Nack _,
+                                Packet.Claim _,
+                                Packet.User _,
+                                Packet.Refusal _,
+                                Packet.Exchange _ -> {}
                     }
                 }
                 bridge.deliveries(from, packets).forEach(delivery -> deliver(delivery, Optional.empty()));

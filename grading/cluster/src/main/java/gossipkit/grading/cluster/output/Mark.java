@@ -2,9 +2,13 @@ package gossipkit.grading.cluster.output;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Arrived;
 import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Crashed;
+import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
+import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.story.Names;
 import java.util.ArrayList;
@@ -32,14 +36,17 @@ record Mark(long at, String what, String text) {
         for (TraceEvent event : events) {
             Function<String, List<String>> membersOf =
                     text -> deeds.computeIfAbsent(new Deed(event.atMillis(), text), unseen -> new ArrayList<>());
-            if (event instanceof Crashed crashed) {
-                membersOf.apply("crash").add(crashed.member());
-            } else if (event instanceof Noted noted && noted.isPartition()) {
-                noted.side().forEach(member -> membersOf.apply("partition").add(member));
-            } else if (event instanceof Noted noted) {
-                membersOf.apply(noted.what()).addAll(noted.member().stream().toList());
-            } else if (event instanceof Called called) {
-                lab.mark(called.call()).ifPresent(text -> membersOf.apply(text).add(called.member()));
+            switch (event) {
+                case Crashed crashed -> membersOf.apply("crash").add(crashed.member());
+                case Noted noted
+                when noted.isPartition() ->
+                    noted.side().forEach(member -> membersOf.apply("partition").add(member));
+                case Noted noted ->
+                    membersOf.apply(noted.what()).addAll(noted.member().stream().toList());
+                case Called called ->
+                    lab.mark(called.call())
+                            .ifPresent(text -> membersOf.apply(text).add(called.member()));
+                case Sent _, Arrived _, Lost _, Told _ -> {}
             }
         }
         return deeds.entrySet().stream()

@@ -8,8 +8,12 @@ import gossipkit.grading.cluster.simulation.Rows;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.sim.TraceEvent;
 import gossipkit.sim.TraceEvent.Arrived;
+import gossipkit.sim.TraceEvent.Called;
+import gossipkit.sim.TraceEvent.Crashed;
 import gossipkit.sim.TraceEvent.Lost;
+import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
@@ -69,14 +73,15 @@ final class Messages {
         Map<Long, Fate> known = new HashMap<>();
         long claimCount = 0;
         for (TraceEvent event : events) {
-            if (event instanceof Sent sent) {
-                all.add(sent);
-                claimCount +=
-                        words.message(sent.message(), sent.from()).claims().size();
-            } else if (event instanceof Arrived arrived) {
-                known.put(arrived.number(), new Fate(arrived.atMillis(), ARRIVED));
-            } else if (event instanceof Lost lost) {
-                known.put(lost.number(), new Fate(lost.atMillis(), lost.why()));
+            switch (event) {
+                case Sent sent -> {
+                    all.add(sent);
+                    claimCount +=
+                            words.message(sent.message(), sent.from()).claims().size();
+                }
+                case Arrived arrived -> known.put(arrived.number(), new Fate(arrived.atMillis(), ARRIVED));
+                case Lost lost -> known.put(lost.number(), new Fate(lost.atMillis(), lost.why()));
+                case Called _, Told _, Crashed _, Noted _ -> {}
             }
         }
         withContents = claimCount <= CLAIMS_MAX;

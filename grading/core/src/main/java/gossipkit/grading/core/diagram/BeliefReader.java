@@ -98,14 +98,18 @@ final class BeliefReader {
     }
 
     private void readFault(Event event) {
-        if (event instanceof Event.Crashed crashed) {
-            faults.add(new Fault(event.at(), safe(crashed.member()), "crashed"));
-            clearBeliefs(event.at(), crashed.member(), /* down= */ true);
-        } else if (event instanceof Event.Noted noted) {
-            faults.add(new Fault(event.at(), safe(noted.member().orElse("")), safe(noted.what())));
-            noted.member()
-                    .filter(member -> noted.restarts())
-                    .ifPresent(member -> clearBeliefs(event.at(), member, /* down= */ false));
+        switch (event) {
+            case Event.Crashed crashed -> {
+                faults.add(new Fault(event.at(), safe(crashed.member()), "crashed"));
+                clearBeliefs(event.at(), crashed.member(), /* down= */ true);
+            }
+            case Event.Noted noted -> {
+                faults.add(new Fault(event.at(), safe(noted.member().orElse("")), safe(noted.what())));
+                noted.member()
+                        .filter(member -> noted.restarts())
+                        .ifPresent(member -> clearBeliefs(event.at(), member, /* down= */ false));
+            }
+            case Event.Called _, Event.Sent _, Event.Returned _, Event.Arrived _, Event.Lost _, Event.Changed _ -> {}
         }
     }
 

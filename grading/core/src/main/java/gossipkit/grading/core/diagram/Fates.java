@@ -15,12 +15,11 @@ final class Fates {
 
     Fates(List<Event> events) {
         for (Event event : events) {
-            if (event instanceof Event.Sent sent) {
-                sends.put(sent.number(), sent);
-            } else if (event instanceof Event.Arrived arrived) {
-                arrivals.put(arrived.number(), arrived.at());
-            } else if (event instanceof Event.Lost lost) {
-                losses.put(lost.number(), lost.why());
+            switch (event) {
+                case Event.Sent sent -> sends.put(sent.number(), sent);
+                case Event.Arrived arrived -> arrivals.put(arrived.number(), arrived.at());
+                case Event.Lost lost -> losses.put(lost.number(), lost.why());
+                case Event.Called _, Event.Returned _, Event.Changed _, Event.Crashed _, Event.Noted _ -> {}
             }
         }
     }

@@ -60,8 +60,12 @@ final class RowReader {
 
     /** Where the check plays the others, a message that arrives at one of them calls nobody. */
     private boolean isCall(Event event) {
-        return event instanceof Event.Called
-                || (story.alone() ? event instanceof Event.Sent sent && sent.input() : event instanceof Event.Arrived);
+        return switch (event) {
+            case Event.Called _ -> true;
+            case Event.Sent sent -> story.alone() && sent.input();
+            case Event.Arrived _ -> !story.alone();
+            case Event.Returned _, Event.Lost _, Event.Changed _, Event.Crashed _, Event.Noted _ -> false;
+        };
     }
 
     private boolean arrivesAtOnce(int index) {
@@ -72,24 +76,32 @@ final class RowReader {
     }
 
     private void read(Event event) {
-        if (event instanceof Event.Sent sent && sent.input()) {
-            settlePending();
-            addInput(sent.at(), fates.arrow(sent));
-        } else if (event instanceof Event.Sent sent) {
-            Event.Called call = takePending(sent.from(), sent.at());
-            char mark = call == NOTHING ? DiagramRow.LIFE : DiagramRow.CALL;
-            add(row(call, sent.at(), sent.from(), mark, Optional.of(fates.arrow(sent)), List.of()));
-        } else if (event instanceof Event.Changed changed) {
-            Event.Called call = takePending(changed.member(), changed.at());
-            add(row(call, changed.at(), changed.member(), DiagramRow.BELIEF, Optional.empty(), List.of(changed)));
-        } else if (event instanceof Event.Returned returned) {
-            addOutcome(showsTimersOfCall() ? NO_MESSAGE : "returned " + returned.what());
-        } else if (event instanceof Event.Noted noted && pending != null && isAnswerToPending(noted)) {
-            addPending("");
-            addOther(event);
-        } else {
-            settlePending();
-            addOther(event);
+        switch (event) {
+            case Event.Sent sent
+            when sent.input() -> {
+                settlePending();
+                addInput(sent.at(), fates.arrow(sent));
+            }
+            case Event.Sent sent -> {
+                Event.Called call = takePending(sent.from(), sent.at());
+                char mark = call == NOTHING ? DiagramRow.LIFE : DiagramRow.CALL;
+                add(row(call, sent.at(), sent.from(), mark, Optional.of(fates.arrow(sent)), List.of()));
+            }
+            case Event.Changed changed -> {
+                Event.Called call = takePending(changed.member(), changed.at());
+                add(row(call, changed.at(), changed.member(), DiagramRow.BELIEF, Optional.empty(), List.of(changed)));
+            }
+            case Event.Returned returned ->
+                addOutcome(showsTimersOfCall() ? NO_MESSAGE : "returned " + returned.what());
+            case Event.Noted noted
+            when pending != null && isAnswerToPending(noted) -> {
+                addPending("");
+                addOther(event);
+            }
+            case Event.Called _, Event.Arrived _, Event.Lost _, Event.Crashed _, Event.Noted _ -> {
+                settlePending();
+                addOther(event);
+            }
         }
     }
 
@@ -127,18 +139,22 @@ final class RowReader {
     }
 
     private void addOther(Event event) {
-        if (event instanceof Event.Called called) {
-            pending = called;
-            pendingNumber = number;
-        } else if (event instanceof Event.Arrived arrived
-                && (number == lastCall || hasTimers(number) && !isAnswered(number))) {
-            addArrival(arrived);
-        } else if (event instanceof Event.Crashed crashed) {
-            add(note(event.at(), Optional.of(crashed.member()), DiagramRow.CRASH, "crashed"));
-            markDown(crashed.member(), true);
-        } else if (event instanceof Event.Noted noted) {
-            noted.member().filter(m -> noted.restarts()).ifPresent(m -> markDown(m, false));
-            add(note(event.at(), noted.member(), DiagramRow.NOTE, noted.what()));
+        switch (event) {
+            case Event.Called called -> {
+                pending = called;
+                pendingNumber = number;
+            }
+            case Event.Arrived arrived
+            when number == lastCall || hasTimers(number) && !isAnswered(number) -> addArrival(arrived);
+            case Event.Crashed crashed -> {
+                add(note(event.at(), Optional.of(crashed.member()), DiagramRow.CRASH, "crashed"));
+                markDown(crashed.member(), true);
+            }
+            case Event.Noted noted -> {
+                noted.member().filter(m -> noted.restarts()).ifPresent(m -> markDown(m, false));
+                add(note(event.at(), noted.member(), DiagramRow.NOTE, noted.what()));
+            }
+            case Event.Sent _, Event.Returned _, Event.Arrived _, Event.Lost _, Event.Changed _ -> {}
         }
     }
 

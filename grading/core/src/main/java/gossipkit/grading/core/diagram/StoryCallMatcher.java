@@ -65,25 +65,31 @@ final class StoryCallMatcher {
     /** A check may make calls that it does not log, so several calls can belong to one event. */
     private void match(int index, List<RecordedCall> calls) {
         Event event = events.get(index);
-        if (event instanceof Event.Called called) {
-            RecordedCall first = calls.stream()
-                    .filter(call -> called.call().startsWith(call.method()))
-                    .findFirst()
-                    .orElse(calls.get(0));
-            add(
-                    index,
-                    called.member(),
-                    calls.stream()
-                            .filter(call -> call.object() == first.object()
-                                    && call.method().equals(first.method()))
-                            .toList());
-        } else if (event instanceof Event.Sent sent) {
-            // Some stories log a message only after its receiver has returned, so the last call is the delivery.
-            sent.to().ifPresent(member -> add(index, member, List.of(calls.getLast())));
-        } else if (event instanceof Event.Arrived arrived && sendIndexByMessage.containsKey(arrived.number())) {
-            int sendIndex = sendIndexByMessage.get(arrived.number());
-            Event.Sent sent = (Event.Sent) events.get(sendIndex);
-            sent.to().ifPresent(member -> add(sent.input() ? sendIndex : index, member, calls.subList(0, 1)));
+        switch (event) {
+            case Event.Called called -> {
+                RecordedCall first = calls.stream()
+                        .filter(call -> called.call().startsWith(call.method()))
+                        .findFirst()
+                        .orElse(calls.get(0));
+                add(
+                        index,
+                        called.member(),
+                        calls.stream()
+                                .filter(call -> call.object() == first.object()
+                                        && call.method().equals(first.method()))
+                                .toList());
+            }
+            case Event.Sent sent -> {
+                // Some stories log a message only after its receiver has returned, so the last call is the delivery.
+                sent.to().ifPresent(member -> add(index, member, List.of(calls.getLast())));
+            }
+            case Event.Arrived arrived
+            when sendIndexByMessage.containsKey(arrived.number()) -> {
+                int sendIndex = sendIndexByMessage.get(arrived.number());
+                Event.Sent sent = (Event.Sent) events.get(sendIndex);
+                sent.to().ifPresent(member -> add(sent.input() ? sendIndex : index, member, calls.subList(0, 1)));
+            }
+            case Event.Returned _, Event.Arrived _, Event.Lost _, Event.Changed _, Event.Crashed _, Event.Noted _ -> {}
         }
     }
 

@@ -174,9 +174,12 @@ public final class RunRecorder implements AutoCloseable {
     }
 
     private static boolean beginsCall(Event event, Story story) {
-        return event instanceof Event.Called
-                || event instanceof Event.Sent sent && sent.input()
-                || event instanceof Event.Arrived && !story.alone();
+        return switch (event) {
+            case Event.Called _ -> true;
+            case Event.Sent sent -> sent.input();
+            case Event.Arrived _ -> !story.alone();
+            case Event.Returned _, Event.Lost _, Event.Changed _, Event.Crashed _, Event.Noted _ -> false;
+        };
     }
 
     /** The calls of the last run. Only a guarded thread, which enforces the limits on a subject, may call this. */

@@ -119,9 +119,12 @@ public record CheckReport(
     }
 
     private static Stream<String> running(Event event) {
-        return event instanceof Event.Called called
-                ? Stream.of(called.member())
-                : event instanceof Event.Changed changed ? Stream.of(changed.member()) : Stream.empty();
+        return switch (event) {
+            case Event.Called called -> Stream.of(called.member());
+            case Event.Changed changed -> Stream.of(changed.member());
+            case Event.Sent _, Event.Returned _, Event.Arrived _, Event.Lost _, Event.Crashed _, Event.Noted _ ->
+                Stream.empty();
+        };
     }
 
     /** Whether it only waits for something that is not written yet: the class threw at a TODO. */
