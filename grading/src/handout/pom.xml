@@ -122,7 +122,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
+        <!-- Later releases do not start on Maven 3.8, so its users would not get the advice below. -->
+        <version>3.7.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
