@@ -56,4 +56,4 @@ jobs:
           grading/kit grade solution:versions --isolation process
           grading/kit handout "../my course" --lab versions
           "../my course/grading/kit" doctor
-      - run: mvn -B -ntp verify -Plint "-DexcludedGroups=slow,exhaustive"
+      - run: mvn -B -ntp verify -Plint
