@@ -27,6 +27,11 @@
       <groupId>org.pitest</groupId>
       <artifactId>pitest-entry</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
     <!-- For the tests of imported labs. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

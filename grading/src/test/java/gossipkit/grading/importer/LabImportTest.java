@@ -110,7 +110,8 @@ class LabImportTest {
                 .importWith(SampleExercise.DEFAULTS);
 
         assertThat(summary).contains("the reference gets 100");
-        assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own")))
+        assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own"))
+                        .files())
                 .containsKeys("src/test/resources/Test.java", "src/test/resources/tiny.class", "cases/Open.java")
                 .containsKey("src/main/java/Tool.java");
     }

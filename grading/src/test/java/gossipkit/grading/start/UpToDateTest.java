@@ -45,9 +45,15 @@ class UpToDateTest {
 
     /** The script's last line builds, so it is left out. */
     private boolean isBuiltForBash() throws Exception {
-        String functions = Files.readString(Checkout.path("grading/checkout.sh")).replace("up_to_date || build", "");
-        String script = "root=$PWD here=$PWD/grading target=$PWD/grading/target jar=pom.xml\n" + functions + "up_to_date";
-        return new ProcessBuilder("bash", "-euc", script).directory(root.toFile()).start().waitFor() == 0;
+        String functions =
+                Files.readString(Checkout.path("grading/checkout.sh")).replace("up_to_date || build", "");
+        String script =
+                "root=$PWD here=$PWD/grading target=$PWD/grading/target jar=pom.xml\n" + functions + "up_to_date";
+        return new ProcessBuilder("bash", "-euc", script)
+                        .directory(root.toFile())
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     private void write(String path, Instant time) throws IOException {

@@ -6,6 +6,8 @@ import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.importer.building.BuildFile;
+import gossipkit.grading.importer.building.CompileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,24 +71,28 @@ final class CompiledExercise {
     /** Learners' tests may use every library in the handout's build file, even if the teacher's tests do not. */
     private void addOfferedLibraries(EarlierLab earlier) throws IOException {
         StarterFiles starter = folder.starterFiles();
-        Optional<BuildFile> handedOut = BuildFile.among(
-                        starter.isNamed() ? starter.files().values() : earlier.filesIn("starter"))
-                .or(() -> buildFile().filter(any -> !testsOnly));
+        Optional<BuildFile> ofStarter =
+                BuildFile.among(starter.isNamed() ? starter.files().values() : earlier.filesIn("starter"));
         try {
             if (testsOnly) {
-                libraries.require(otherLibrariesOf(buildFile()));
+                libraries.require(otherLibrariesOf(buildFiles()));
             }
-            libraries.offerToOwnTests(otherLibrariesOf(handedOut));
+            libraries.offerToOwnTests(
+                    otherLibrariesOf(ofStarter.map(List::of).orElse(testsOnly ? List.of() : buildFiles())));
         } catch (UsageError e) {
             whyNotFetched = Optional.of(e.getMessage());
         }
         libraries.offerToOwnTests(earlier.filesIn("offered"));
     }
 
-    private static List<Path> otherLibrariesOf(Optional<BuildFile> build) throws IOException {
-        return build.filter(BuildFile::hasOtherLibraries).isPresent()
-                ? build.get().dependencies()
-                : List.of();
+    private static List<Path> otherLibrariesOf(List<BuildFile> builds) throws IOException {
+        List<Path> jars = new ArrayList<>();
+        for (BuildFile build : builds) {
+            if (build.hasOtherLibraries()) {
+                jars.addAll(build.dependencies());
+            }
+        }
+        return jars;
     }
 
     Optional<String> whyNotFetched() {
@@ -215,15 +221,25 @@ final class CompiledExercise {
                                 + " missing.\nWrite them out, for example with Lombok's delombok.");
             }
         }
+        List<String> notFetched = new ArrayList<>();
         try {
             return analyze(used);
         } catch (CompileFailure failure) {
-            fetchLibrariesAfter(failure);
+            if (!failure.mayLackLibrary()) {
+                throw failure.refusal(notFetched);
+            }
+        }
+        for (BuildFile build : buildFiles()) {
+            try {
+                libraries.require(build.dependencies());
+            } catch (UsageError e) {
+                notFetched.add(e.getMessage());
+            }
         }
         try {
             return analyze(used);
         } catch (CompileFailure failure) {
-            throw failure.refusal();
+            throw failure.refusal(notFetched);
         }
     }
 
@@ -232,27 +248,21 @@ final class CompiledExercise {
         return new ExerciseCompiler(libraries.jars(), release).analyze(sources);
     }
 
-    private void fetchLibrariesAfter(CompileFailure failure) throws IOException {
-        if (!failure.mayLackLibrary()) {
-            throw failure.refusal();
-        }
-        BuildFile build = buildFile().orElseThrow(failure::refusal);
-        try {
-            libraries.require(build.dependencies());
-        } catch (UsageError notFetched) {
-            throw new UsageError(failure.refusal().getMessage() + "\n" + notFetched.getMessage(), notFetched);
-        }
-    }
-
-    /** The build file in the nearest folder above the tests. */
-    private Optional<BuildFile> buildFile() {
-        return folder.files().keySet().stream()
+    /** For each test, the build file in the nearest folder above it. */
+    private List<BuildFile> buildFiles() {
+        List<Path> all = folder.files().keySet().stream()
                 .filter(BuildFile.NAME.asMatchPredicate())
                 .map(folder.files()::get)
-                .filter(file -> used.stream()
-                        .anyMatch(one -> folder.hasTests(one) && one.file().startsWith(file.getParent())))
-                .max(Comparator.comparing(Path::getNameCount).thenComparing(file -> file.endsWith("pom.xml")))
-                .map(BuildFile::new);
+                .toList();
+        return used.stream()
+                .filter(folder::hasTests)
+                .flatMap(test -> all.stream()
+                        .filter(file -> test.file().startsWith(file.getParent()))
+                        .max(Comparator.comparing(Path::getNameCount).thenComparing(file -> file.endsWith("pom.xml")))
+                        .stream())
+                .distinct()
+                .map(BuildFile::new)
+                .toList();
     }
 
     /** Whether learners get the classes with the role {@code learner}, and write tests for them. */

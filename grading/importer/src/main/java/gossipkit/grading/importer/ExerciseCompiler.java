@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.grading.importer.building.CompileFailure;
 import gossipkit.tests.Checks;
 import java.io.File;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.DataFiles;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.importer.building.BuildFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 
 /**
  * The files of the teacher's project (the <i>exercise</i>) that {@code lab import} reads. If it holds both a starter
@@ -186,14 +188,28 @@ final class ExerciseFolder {
                     .forEach((path, file) ->
                             files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
         }
-        files.keySet().removeIf(IGNORED.asMatchPredicate().or(ExerciseFolder::isBuildProduct));
+        files.keySet()
+                .removeIf(IGNORED.asMatchPredicate()
+                        .and(BuildFileSearch.HIDDEN_BY_DOT.asMatchPredicate().negate()));
+        files.keySet().removeIf(ExerciseFolder::isBuildProduct);
+        removeOutputOfModules(files);
         return files;
+    }
+
+    /** Removes what the builds of modules have written, such as reports on hidden tests and jars of the solution. */
+    private static void removeOutputOfModules(SortedMap<String, Path> files) {
+        List<String> outputs = files.keySet().stream()
+                .filter(path ->
+                        path.contains("/") && BuildFile.NAME.matcher(path).matches())
+                .map(path -> FilenameUtils.getPath(path) + (path.endsWith("pom.xml") ? "target/" : "build/"))
+                .toList();
+        files.keySet().removeIf(path -> outputs.stream().anyMatch(path::startsWith));
     }
 
     private static List<ExerciseSource> sourcesIn(SortedMap<String, Path> files) {
         Set<String> data = DataFiles.javaAmong(files);
         return files.keySet().stream()
-                .filter(path -> path.endsWith(".java") && !data.contains(path))
+                .filter(path -> path.endsWith(".java") && !data.contains(path) && !DataFiles.isOfBuildTool(path))
                 .filter(IGNORED.asMatchPredicate()
                         .or(IN_OUTPUT_FOLDER.asMatchPredicate())
                         .negate())
@@ -213,6 +229,7 @@ final class ExerciseFolder {
         found.keySet()
                 .removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", "")))
                         .or(ExerciseFolder::isBuildProduct));
+        removeOutputOfModules(found);
         if (root.startsWith(folder)) {
             // A folder that also holds the solution is the teacher's own, with the teacher's notes.
             found.keySet()
@@ -299,7 +316,8 @@ final class ExerciseFolder {
     List<String> javaData() {
         return Stream.concat(
                         files.keySet().stream().filter(path -> !isCode(path)),
-                        starterFiles().files().keySet().stream().filter(DataFiles::isResource))
+                        starterFiles().files().keySet().stream()
+                                .filter(path -> DataFiles.isResource(path) || DataFiles.isOfBuildTool(path)))
                 .filter(path -> path.endsWith(".java"))
                 .distinct()
                 .sorted()

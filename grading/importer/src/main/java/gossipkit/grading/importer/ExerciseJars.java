@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,11 +75,21 @@ final class ExerciseJars {
         }
     }
 
+    /** Whether learners get the jar's classes anyway: with the lab, or among the kit's test libraries. */
+    boolean isPublic(Path jar) {
+        return required.contains(jar)
+                || classesIn(jar).isEmpty() && !classesIn(jar, _ -> true).isEmpty();
+    }
+
     private static Set<String> classesIn(Path jar) {
+        return classesIn(jar, name -> !TestLibrary.provides(name));
+    }
+
+    private static Set<String> classesIn(Path jar, Predicate<String> wanted) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()
                     .map(ZipEntry::getName)
-                    .filter(name -> name.endsWith(".class") && !name.contains("-") && !TestLibrary.provides(name))
+                    .filter(name -> name.endsWith(".class") && !name.contains("-") && wanted.test(name))
                     .map(name -> name.replace(".class", ""))
                     .collect(Collectors.toSet());
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.LabName;
 import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -19,6 +20,7 @@ import gossipkit.grading.core.lab.JavaSetting;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.importer.building.HandoutDraft;
 import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,9 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Runs {@code lab import}: makes a lab from a teacher's project (the <i>exercise</i>), or updates such a lab. The lab
@@ -44,6 +46,7 @@ public final class LabImport {
     private final JavaRelease release;
     private final TestsOnlyPassMark passMark;
     private final Consumer<String> progress;
+    private Optional<IOFunction<Path, HandoutDraft>> handoutOf = Optional.empty();
 
     /** Throws a {@link UsageError} if no lab of a course can have that name. */
     public LabImport(
@@ -79,10 +82,19 @@ public final class LabImport {
         return run(folder.orElse(target.resolve("project")), options);
     }
 
-    /** Runs a {@link HandoutTrial}. The exercise is read from the folder, or else from the lab's own copy. */
-    public String tryHandout(SortedMap<String, byte[]> handout, Optional<Path> folder) throws IOException {
+    /** Makes this import try the lab's handout before it writes. {@code handoutOf} gets the folder of a lab. */
+    public LabImport tryingHandout(IOFunction<Path, HandoutDraft> handoutOf) {
+        this.handoutOf = Optional.of(handoutOf);
+        return this;
+    }
+
+    private String tryHandout(Path staging, Path exercise) throws IOException {
+        if (handoutOf.isEmpty()) {
+            return "";
+        }
         progress.accept("trying the handout");
-        return new HandoutTrial(target, folder.orElse(target.resolve("project")), handout, release).text();
+        return new HandoutTrial(staging, exercise, handoutOf.get().apply(staging), release)
+                .text(SearchPath.ofThisProcess());
     }
 
     private String run(Path folder, ImportOptions options) {
@@ -112,8 +124,9 @@ public final class LabImport {
                                     .text(staging, backups.newest())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + contents;
             String lists = new HandoutSummary(draft).text();
+            String handout = tryHandout(staging, folder);
             install(staging);
-            return text + lists + summary.starterWarning();
+            return text + lists + summary.starterWarning() + handout;
         } catch (UsageError refused) {
             String message = refused.getMessage()
                     .replace(staging.resolve("project").toString(), folder.toString())

@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.SolutionMarkers;
+import gossipkit.grading.importer.building.BuildFile;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,9 +28,6 @@ import org.apache.commons.io.FilenameUtils;
  */
 final class NonJavaFileRoles {
     private static final Pattern RESOURCE = Pattern.compile("((?:.*?/)?resources)/.*");
-
-    private static final Pattern BUILD_FILE = Pattern.compile(
-            "(?i)pom\\.xml|build\\.xml|(build|settings)\\.gradle(\\.kts)?|gradle(\\.properties|w|w\\.bat|/.*)");
 
     private static final Pattern LICENCE = Pattern.compile("(?i)(licen[sc]e|copying|notice)[^/]*");
 
@@ -78,8 +76,13 @@ final class NonJavaFileRoles {
         handOut(LICENCE.asMatchPredicate());
         instructions = InstructionPages.among(
                 files.keySet().stream().filter(path -> !roles.containsKey(path)).toList());
-        if (!starter.isNamed() && !earlier.hasNamedStarter()) {
-            handOut(BUILD_FILE.asMatchPredicate());
+        boolean hasNamedStarter = starter.isNamed() || earlier.hasNamedStarter();
+        boolean asksForBuild = options.given().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
+        if (!hasNamedStarter || asksForBuild && !starter.hasBuildFile()) {
+            BuildFileSearch build = new BuildFileSearch(java.exercise(), path -> mayBePublic(path, options, earlier));
+            handOut(build.paths()::contains);
+        }
+        if (!hasNamedStarter) {
             handOut(instructions::contains).forEach(this::handOutIllustrations);
         }
         // From here on, each line may override the roles that were set before it.
@@ -89,6 +92,21 @@ final class NonJavaFileRoles {
         assign(options.visible(), FileRole.TESTS);
         assign(options.hidden(), FileRole.PRIVATE);
         assign(options.excluded(), FileRole.UNUSED);
+    }
+
+    private boolean mayBePublic(String path, ImportOptions options, EarlierLab earlier) {
+        boolean isKeptBackByOption = Stream.concat(options.hidden().stream(), options.excluded().stream())
+                .anyMatch(name -> ExerciseFolder.liesIn(path, name));
+        if (isKeptBackByOption || options.published().anyMatch(name -> ExerciseFolder.liesIn(path, name))) {
+            return !isKeptBackByOption;
+        }
+        return earlier.roleOf(path)
+                .map(role -> role == FileRole.GIVEN || role == FileRole.TESTS)
+                .orElseGet(() -> !looksSecret(path));
+    }
+
+    private boolean looksSecret(String path) {
+        return ExerciseFolder.SOLUTION.matcher(path).find() || HiddenTestHints.saysHidden(path, java.written());
     }
 
     private void handOutIllustrations(String page) {
@@ -255,9 +273,7 @@ final class NonJavaFileRoles {
     private List<String> handOut(Predicate<String> wanted) {
         List<String> paths = files.keySet().stream()
                 .filter(wanted)
-                .filter(path -> !roles.containsKey(path)
-                        && !ExerciseFolder.SOLUTION.matcher(path).find())
-                .filter(path -> !HiddenTestHints.saysHidden(path, java.written()))
+                .filter(path -> !roles.containsKey(path) && !looksSecret(path))
                 .toList();
         paths.forEach(path -> roles.put(path, FileRole.GIVEN));
         return paths;

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.compiler.SourceMembers;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.StarterFolder;
+import gossipkit.grading.importer.building.BuildFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -116,7 +116,9 @@ final class SourceSkeleton {
                     .collect(Collectors.joining(",\n", "", ";")));
         }
         for (Tree member : type.getMembers()) {
-            if (member instanceof MethodTree method && source.isWritten(method) && keepsMethod(method, type)) {
+            if (member instanceof MethodTree method
+                    && source.isWritten(method)
+                    && (keepsMethod(method, type) || startsCompactFile(method, type))) {
                 members.add(javadoc(method) + method(method, type));
             } else if (member instanceof VariableTree field && keepsField(source.symbolOf(field))) {
                 members.add(javadoc(field) + field(field, type));
@@ -159,12 +161,6 @@ final class SourceSkeleton {
             return owner.getKind() != Tree.Kind.ENUM
                     && (!isPrivate(method) || constructors(owner).allMatch(SourceSkeleton::isPrivate));
         }
-        if (source.isCompact()
-                && source.types().contains(owner)
-                && method.getName().contentEquals("main")) {
-            // A compact source file does not compile without it.
-            return !isPrivate(method);
-        }
         Set<Modifier> modifiers = source.symbolOf(method).getModifiers();
         boolean mayOverride = !modifiers.contains(Modifier.STATIC)
                 && (owner.getExtendsClause() != null
@@ -176,6 +172,12 @@ final class SourceSkeleton {
                 || modifiers.contains(Modifier.PROTECTED)
                 || modifiers.contains(Modifier.ABSTRACT)
                 || !isPrivate(method) && needed.contains(method.getName().toString());
+    }
+
+    /** A compact source file does not compile without its main method. */
+    private boolean startsCompactFile(MethodTree method, ClassTree owner) {
+        boolean isMain = method.getName().contentEquals("main") && !isPrivate(method);
+        return isMain && source.isCompact() && source.types().contains(owner);
     }
 
     private static boolean isPrivate(MethodTree method) {

@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.importer.building.BuildFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

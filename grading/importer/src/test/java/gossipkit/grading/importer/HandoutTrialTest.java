@@ -3,10 +3,13 @@ package gossipkit.grading.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.SearchPath;
+import gossipkit.grading.importer.building.HandoutDraft;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +42,12 @@ class HandoutTrialTest {
         exercise.with("in/lib/a.jar", "");
         SortedMap<String, byte[]> handout = new TreeMap<>(Map.of(path, text.getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(new HandoutTrial(lab, folder.resolve("in"), handout, JavaRelease.DEFAULT).text())
+        assertThat(new HandoutTrial(
+                                lab,
+                                folder.resolve("in"),
+                                new HandoutDraft(handout, "", Optional.empty(), Optional.empty()),
+                                JavaRelease.DEFAULT)
+                        .text(new SearchPath("")))
                 .contains(expected);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.importer.building.CompileFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,6 +94,6 @@ class RefusalCausesTest {
 
         assertThatExceptionOfType(CompileFailure.class)
                 .isThrownBy(() -> new ExerciseCompiler(List.of(), release).analyze(List.of(toll)))
-                .satisfies(failure -> assertThat(failure.refusal()).hasMessageContaining(advice));
+                .satisfies(failure -> assertThat(failure.refusal(List.of())).hasMessageContaining(advice));
     }
 }

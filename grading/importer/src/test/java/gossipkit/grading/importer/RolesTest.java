@@ -212,20 +212,6 @@ class RolesTest {
         assertThat(lab.resolve("lab.yaml")).content().containsPattern("libraries:\\s+- asm.jar\\s+\\w");
     }
 
-    @Test
-    void gradlesPlainCoordinatesBecomeAPom() throws IOException {
-        Path file = Files.writeString(folder.resolve("build.gradle"), """
-                testImplementation("org.road:signs:1.2")
-                implementation group: 'org.road', name: 'maps', version: '3'
-                // implementation 'org.road:old:1'
-                implementation "org.road:lanes:$lanes"
-                """);
-
-        assertThat(new BuildFile(file).asPom())
-                .contains("signs</artifactId><version>1.2<", "maps</artifactId><version>3<")
-                .doesNotContain("old", "lanes");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         @lombok.Getter int a; | ''                         | runs no annotation processors

@@ -26,7 +26,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.importer.BuildFile;
+import gossipkit.grading.importer.building.BuildFile;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;

@@ -56,7 +56,7 @@ class MockingTestsTest {
         for (String type : List.of("org.mockito.Mock", "net.bytebuddy.agent.Installer", "org.objenesis.Objenesis")) {
             Files.copy(CodeSources.of(Class.forName(type)), folder.resolve("in/" + type + ".jar"));
         }
-        assertThat(kit("lab import post in --tests-only"))
+        assertThat(kit("lab import post in --tests-only --exclude pom.xml"))
                 .contains("Your own tests get 100", "50 in lab.yaml", "an estimated 0 %")
                 .doesNotContain("VM warning");
 

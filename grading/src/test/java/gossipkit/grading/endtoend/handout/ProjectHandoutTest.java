@@ -59,11 +59,16 @@ class ProjectHandoutTest {
     void learnersGetTheProjectWithNothingPrivateAndAreScoredOnWhatTheyCanSee() throws Exception {
         assertThat(handOut("ferry")).contains("the starter already gets 13.3 points", "the task seniors");
         assertThat(learner.git("show HEAD:grading/README.md"))
-                .contains("| one call | 2,000,000,000 steps |", "| 20 s, or 60 s on your own computer |");
+                .contains(
+                        "`./mvnw test`",
+                        "| one call | 2,000,000,000 steps |",
+                        "| 20 s, or 60 s on your own computer |");
 
         assertThat(learner.git("ls-files").lines().filter(path -> !path.matches("(grading/|\\.).*")))
                 .containsExactly(
                         "README.md",
+                        "mvnw",
+                        "mvnw.cmd",
                         "pom.xml",
                         "src/ferry/Fare.java",
                         "src/ferry/Prices.java",

@@ -85,8 +85,8 @@ public record PitFile(List<Entry> entries, FileTime written) {
         } catch (IOException e) {
             throw new UsageError("cannot read " + file + ": make it with " + command);
         } catch (SAXException e) {
-            throw new UsageError(file + " is not a complete mutations.xml of PIT (" + e.getMessage()
-                    + "): make it with " + command);
+            throw new UsageError(
+                    file + " is not a complete mutations.xml of PIT (" + e.getMessage() + "): make it with " + command);
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("every Java reads XML", e);
         }

@@ -77,9 +77,7 @@ public final class Javac {
             throws Ungradable {
         if (compiler == null) {
             throw new Ungradable(
-                    Verdict.GRADER_ERROR,
-                    sources.name(),
-                    "this Java has no compiler: " + InstallAdvice.JDK);
+                    Verdict.GRADER_ERROR, sources.name(), "this Java has no compiler: " + InstallAdvice.JDK);
         }
         return DeepStack.call(() -> compileHere(sources, world, inspection, messages));
     }

@@ -24,6 +24,11 @@ public final class DataFiles {
         return path.matches("(?s)(.*/)?src/(main|test)/resources/.*");
     }
 
+    /** Whether the file is in a folder with code or settings for Maven or Gradle itself. */
+    public static boolean isOfBuildTool(String path) {
+        return path.matches("(?s)(.*/)?(\\.mvn|buildSrc|build-logic)/.*");
+    }
+
     /** The resources among the Java files, and each in a folder "resources" or named by a string that no code uses. */
     public static Set<String> javaAmong(Map<String, Path> files) {
         Map<String, String> texts = new TreeMap<>();

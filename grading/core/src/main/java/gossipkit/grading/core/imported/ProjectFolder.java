@@ -49,7 +49,12 @@ public final class ProjectFolder {
         this.imported = card.get("exercise").get("imported");
         Map<Path, FileRole> listed = listedRoles();
         imported.texts("javaData").forEach(path -> javaData.addAll(List.of(path, StarterFolder.withoutVersion(path))));
-        for (Path file : CourseFolder.files(project())) {
+        // A file such as .mvn/jvm.config counts only if it is listed by name, since editors write such files too.
+        Stream<Path> listedFiles = listed.keySet().stream()
+                .filter(file -> listed.get(file) != FileRole.UNUSED && Files.isRegularFile(file))
+                .map(file -> project().resolve(project().normalize().relativize(file)));
+        for (Path file : Stream.concat(CourseFolder.files(project()).stream(), listedFiles)
+                .toList()) {
             Optional<FileRole> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
                     .map(listed::get)
                     .filter(Objects::nonNull)
@@ -319,8 +324,11 @@ public final class ProjectFolder {
     private String offeredLibraries() {
         Stream<String> declared = Stream.of(project(), root.resolve("starter"))
                 .flatMap(folder -> CourseFolder.files(folder).stream())
-                .filter(file -> file.getFileName().toString().matches("pom\\.xml|build\\.gradle(\\.kts)?"))
+                .filter(file ->
+                        file.getFileName().toString().matches("pom\\.xml|.*\\.(gradle(\\.kts)?|versions\\.toml)"))
                 .map(ProjectSources::text)
+                // In a version catalog, "junit" often names the version of Jupiter.
+                .map(text -> text.replaceAll("\\bref\\s*=\\s*\\S+", ""))
                 .flatMap(TestLibrary::offeredBy);
         return Stream.concat(declared, isTestsOnly() ? Stream.of(TestLibrary.ASSERTJ.name()) : Stream.empty())
                 .collect(Collectors.joining("\n"));

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.TemporaryFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,9 +9,12 @@ import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Starts an external program. By default it inherits the environment, and its standard error is discarded. */
@@ -62,6 +66,29 @@ public final class Program {
             process.getOutputStream().close();
             String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
             return new Result(exitCodeOf(process), text.strip());
+        }
+    }
+
+    /** As {@link #run()}, but empty if the program had to be killed at the limit. Ctrl-C kills it too. */
+    public Optional<Result> run(Duration limit) throws IOException {
+        try (TemporaryFolder folder = TemporaryFolder.create("output")) {
+            // A pipe would stay open for as long as any process that the program has left behind.
+            Path output = folder.path().resolve("output.txt");
+            Process process = builder.redirectOutput(output.toFile()).start();
+            ShutdownHook hook = new ShutdownHook(() -> ProcessTree.kill(process));
+            try (hook) {
+                process.getOutputStream().close();
+                if (!process.waitFor(limit)) {
+                    return Optional.empty();
+                }
+                String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+                return Optional.of(new Result(process.exitValue(), text.strip()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted");
+            } finally {
+                ProcessTree.kill(process);
+            }
         }
     }
 

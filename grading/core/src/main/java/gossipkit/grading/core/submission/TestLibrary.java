@@ -72,19 +72,21 @@ public enum TestLibrary {
 
     /**
      * The Maven group of each artifact that a pom must name; the other jars are transitive. The JUnit Platform is named
-     * because jqwik would bring an older version, with which Jupiter does not start.
+     * because jqwik would bring an older version, with which Jupiter does not start, and Byte Buddy because a
+     * lab's Mockito may.
      */
-    public static final Map<String, String> MAVEN_GROUPS = Map.of(
-            "junit-jupiter-params", "org.junit.jupiter",
-            "junit-jupiter-engine", "org.junit.jupiter",
-            "junit-platform-commons", "org.junit.platform",
-            "junit-platform-engine", "org.junit.platform",
-            "junit-vintage-engine", "org.junit.vintage",
-            "jqwik-api", "net.jqwik",
-            "jqwik-engine", "net.jqwik",
-            "assertj-core", "org.assertj",
-            "hamcrest", "org.hamcrest",
-            "truth", "com.google.truth");
+    public static final Map<String, String> MAVEN_GROUPS = Map.ofEntries(
+            Map.entry("junit-jupiter-params", "org.junit.jupiter"),
+            Map.entry("junit-jupiter-engine", "org.junit.jupiter"),
+            Map.entry("junit-platform-commons", "org.junit.platform"),
+            Map.entry("junit-platform-engine", "org.junit.platform"),
+            Map.entry("junit-vintage-engine", "org.junit.vintage"),
+            Map.entry("jqwik-api", "net.jqwik"),
+            Map.entry("jqwik-engine", "net.jqwik"),
+            Map.entry("assertj-core", "org.assertj"),
+            Map.entry("hamcrest", "org.hamcrest"),
+            Map.entry("truth", "com.google.truth"),
+            Map.entry("byte-buddy", "net.bytebuddy"));
 
     private final Pattern neededByPattern;
     private final List<String> classOfEachJar;

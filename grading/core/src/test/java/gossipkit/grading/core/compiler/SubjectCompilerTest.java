@@ -203,7 +203,6 @@ class SubjectCompilerTest {
                 Ungradable.class, () -> new SubjectCompiler(null).compile(Sources.subject(Sources.doNothing())));
 
         assertThat(ungradable.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(ungradable.reason())
-                .isEqualTo("this Java has no compiler: " + InstallAdvice.JDK);
+        assertThat(ungradable.reason()).isEqualTo("this Java has no compiler: " + InstallAdvice.JDK);
     }
 }

@@ -146,14 +146,14 @@ final class LabCommand extends Subcommand {
                 testsOnly);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {
-            LabImport lab = new LabImport(course, name, alone -> bareCallPoints(name, alone), progress::show);
+            LabImport lab = new LabImport(course, name, alone -> bareCallPoints(name, alone), progress::show)
+                    .tryingHandout(ProjectContent::ofNewHandout);
             summary = update
                     ? lab.update(folder, options)
                     : lab.from(
                             folder.orElseThrow(() -> new UsageError(
                                     "name the folder of the exercise: " + KitCommand.of("lab", "import", name, "DIR"))),
                             options);
-            summary += lab.tryHandout(ProjectContent.ofNewHandout(course.labs().resolve(name)), folder);
             if (new ProjectFolder(course.labs().resolve(name)).isTestsOnly()) {
                 progress.show("grading your tests");
                 Program.Result run = inNewProcess("review", name, course);

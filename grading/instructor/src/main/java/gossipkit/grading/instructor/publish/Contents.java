@@ -28,7 +28,7 @@ final class Contents {
     private static final List<String> FILES =
             List.of(".gitattributes", ".gitignore", "LICENSE", KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
     /** What lies here is laid over the rest. */
-    private static final String OVERLAY = "grading/src/handout";
+    static final String OVERLAY = "grading/src/handout";
 
     static final String JARS = "grading/jars/";
 
@@ -86,7 +86,7 @@ final class Contents {
                 .filter(lab -> KitFolder.page(lab, "GRADING.md").equals(KitFolder.GRADING_PAGE))
                 .toList();
         if (!onGradingPage.isEmpty()) {
-            files.add(KitFolder.GRADING_PAGE, HandoutProjects.gradingPage(onGradingPage));
+            files.add(KitFolder.GRADING_PAGE, projects.gradingPage(onGradingPage));
             files.ofKit().put("grading/LICENSE", files.ofKit().remove("LICENSE"));
         }
         files.add(VERSION_FILE, KitVersion.text() + "\n");

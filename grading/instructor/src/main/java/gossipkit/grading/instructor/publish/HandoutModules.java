@@ -6,9 +6,11 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.importer.building.BuildTool;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
 /** Adds the kit's Maven modules to a handout, for the labs that are not projects of their own. */
@@ -28,7 +30,8 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         }
         files.ofKit().keySet().removeIf(Contents::isHidden);
         files.replace("pom.xml", "{grader}", graderVersion);
-        if (files.ofTeachers().containsKey("pom.xml")) {
+        if (Stream.of(BuildTool.values())
+                .anyMatch(tool -> tool.builds(files.ofTeachers().keySet()))) {
             renameKitPom();
         }
         addWrapper();
@@ -60,7 +63,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         }
     }
 
-    /** Frees the handout's root for an imported project that has its own pom.xml. */
+    /** Frees the handout's root for an imported project that has its own build. */
     private void renameKitPom() {
         files.ofKit().put(POM_BESIDE_PROJECT, files.ofKit().remove("pom.xml"));
         String parent = "  <relativePath>../" + POM_BESIDE_PROJECT + "</relativePath>\n  </parent>";

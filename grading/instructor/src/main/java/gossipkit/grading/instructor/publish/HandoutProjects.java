@@ -127,17 +127,30 @@ final class HandoutProjects {
                         .replace("%2F", "/") + ")";
     }
 
-    static String gradingPage(List<Lab> labs) {
+    String gradingPage(List<Lab> labs) {
         Optional<Lab> withCode = labs.stream().filter(lab -> !lab.isTestsOnly()).findFirst();
         return Resource.text(
                         HandoutProjects.class, withCode.isPresent() ? "project/README.md" : "project/tests-only.md")
                 .replace("{lab}", withCode.orElse(labs.get(0)).id())
-                .replace("{labs}", labs.stream().map(HandoutProjects::sectionOf).collect(Collectors.joining("\n")));
+                .replace("{labs}", labs.stream().map(this::sectionOf).collect(Collectors.joining("\n")));
     }
 
-    private static String sectionOf(Lab lab) {
+    /** For a lab in the kit's modules, the first page has the command. */
+    private String testsWithoutGrader(Lab lab) {
+        if (!projects.containsKey(lab)) {
+            return "";
+        }
+        String folder = projects.get(lab).place().folder();
+        String command = projects.get(lab).testCommand();
+        return "To run the tests without the grader, as your editor does, type `" + command + "`"
+                + (folder.isEmpty() ? "" : " in `" + folder + "`")
+                + (command.startsWith("./") ? " (on Windows, `" + command.replace('/', '\\') + "`)" : "") + ".\n\n";
+    }
+
+    private String sectionOf(Lab lab) {
         CheckCatalogue checks = CheckCatalogue.of(lab);
         StringBuilder text = new StringBuilder("## " + MarkdownText.escape(lab.title()) + " (`" + lab + "`)\n\n");
+        text.append(testsWithoutGrader(lab));
         text.append(new CourseInstructions(lab, Labs.whole(lab.id())).terms());
         text.append("To pass, you need " + lab.passMark() + " % of the points.");
         if (lab.isTestsOnly()) {

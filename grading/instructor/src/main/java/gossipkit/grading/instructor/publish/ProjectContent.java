@@ -10,6 +10,8 @@ import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.TypeReferences;
+import gossipkit.grading.importer.building.BuildTool;
+import gossipkit.grading.importer.building.HandoutDraft;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,11 +88,33 @@ public final class ProjectContent {
         });
         starter.keySet().removeAll(files.keySet());
         files.putAll(starter);
+        files.replaceAll(WrapperScripts::withLineEnds);
     }
 
-    /** The files of the imported lab in that folder, by their paths in a new handout. */
-    public static SortedMap<String, byte[]> ofNewHandout(Path lab) throws IOException {
-        return new ProjectContent(new ProjectFolder(lab), lab.resolve("starter"), Optional.empty()).files;
+    /** The project of the imported lab in that folder, as a new handout would have it. */
+    public static HandoutDraft ofNewHandout(Path lab) throws IOException {
+        ProjectContent content = new ProjectContent(new ProjectFolder(lab), lab.resolve("starter"), Optional.empty());
+        return new HandoutDraft(
+                content.files, content.layout.sources(), content.ownBuild(), content.whyPomIsReplaced());
+    }
+
+    /** The tool of the teacher's build, if learners can use that. Maven comes first in a project that has both. */
+    Optional<BuildTool> ownBuild() {
+        if (BuildTool.MAVEN.builds(files.keySet())) {
+            return whyPomIsReplaced().isEmpty() ? Optional.of(BuildTool.MAVEN) : Optional.empty();
+        }
+        // A build beside folders such as "solution" and "starter" expects its sources in them. One inside does not.
+        boolean findsSources = layout.keepsPaths() || !BuildTool.GRADLE.builds(byTeachersPath.keySet());
+        return findsSources && BuildTool.GRADLE.builds(files.keySet())
+                ? Optional.of(BuildTool.GRADLE)
+                : Optional.empty();
+    }
+
+    Optional<String> whyPomIsReplaced() {
+        return Optional.ofNullable(files.get("pom.xml"))
+                .flatMap(pom -> ProjectPom.missing(TextFile.decode(pom), files.keySet()))
+                .map(missing ->
+                        "your pom.xml needs " + missing + ", which learners do not get. They get a generated one");
     }
 
     private static SortedMap<String, byte[]> starterFiles(ProjectFolder project, Path folder) throws IOException {

@@ -4,13 +4,14 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SourceOutline;
-import java.util.List;
+import gossipkit.grading.importer.building.BuildTool;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -24,7 +25,6 @@ final class ProjectLayout {
 
     private static final String MAVEN_SOURCES = "src/main/java/";
     private static final String MAVEN_TESTS = "src/test/java/";
-    private static final List<String> BUILD_FILES = List.of("pom.xml", "build.gradle", "build.gradle.kts", "build.xml");
 
     private final Map<String, String> packages = new TreeMap<>();
     private final Set<String> testFiles;
@@ -77,9 +77,7 @@ final class ProjectLayout {
         });
         followsStarter = named.isPresent()
                 && earlier.map(ProjectPlace::followsStarter)
-                        .orElseGet(() -> files.keySet().stream()
-                                .map(StarterFolder::withoutVersion)
-                                .noneMatch(BUILD_FILES::contains));
+                        .orElseGet(() -> !hasBuild(files.keySet().stream().map(StarterFolder::withoutVersion)));
         hasVersionFolders = usesVersionFolders(named);
         sources = commonFolder(roots(false))
                 .orElseGet(() ->
@@ -109,7 +107,17 @@ final class ProjectLayout {
 
     private boolean hasUsableBuild(Set<String> paths, Optional<NamedStarter> named) {
         return (!hasVersionFolders || named.isPresent())
-                && paths.stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains);
+                && hasBuild(paths.stream().map(this::withoutVersion));
+    }
+
+    private static boolean hasBuild(Stream<String> files) {
+        Set<String> paths = files.collect(Collectors.toSet());
+        return paths.contains("build.xml") || Stream.of(BuildTool.values()).anyMatch(tool -> tool.builds(paths));
+    }
+
+    /** Whether learners get the sources where the teacher's build expects them. */
+    boolean keepsPaths() {
+        return keepsPaths;
     }
 
     /** Whether the named starter decides the layout. In a new handout it does, unless there is a build file. */

@@ -1,9 +1,11 @@
-package gossipkit.grading.importer;
+package gossipkit.grading.importer.building;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.compiler.RemovedJunitApi;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,7 +14,7 @@ import javax.tools.JavaFileObject;
 import org.apache.commons.lang3.StringUtils;
 
 /** The first compile error of a teacher's project, with advice that follows from javac's code for that error. */
-final class CompileFailure extends Exception {
+public final class CompileFailure extends Exception {
 
     private static final long serialVersionUID = 1L;
 
@@ -39,7 +41,8 @@ final class CompileFailure extends Exception {
     private final String remedy;
 
     /** @param newer the first release that does not have this error */
-    CompileFailure(Diagnostic<? extends JavaFileObject> error, JavaRelease release, Optional<JavaRelease> newer) {
+    public CompileFailure(
+            Diagnostic<? extends JavaFileObject> error, JavaRelease release, Optional<JavaRelease> newer) {
         super(placeOf(error) + ": does not compile: "
                 + JAVAC_ADVICE
                         .matcher(error.getMessage(Locale.ENGLISH))
@@ -84,18 +87,23 @@ final class CompileFailure extends Exception {
         return lacksLibrary ? Cause.LIBRARY : Cause.OTHER;
     }
 
-    static String placeOf(Diagnostic<? extends JavaFileObject> error) {
+    public static String placeOf(Diagnostic<? extends JavaFileObject> error) {
         return error.getSource() == null
                 ? "the exercise"
                 : Path.of(error.getSource().toUri()) + ", line " + error.getLineNumber();
     }
 
     /** Whether the dependencies of a build file could remove the error. */
-    boolean mayLackLibrary() {
+    public boolean mayLackLibrary() {
         return cause == Cause.LIBRARY || cause == Cause.OTHER;
     }
 
-    UsageError refusal() {
-        return new UsageError(getMessage() + "\n" + remedy, this);
+    /** @param notFetched why libraries are missing. That is said only if it may be the cause */
+    public UsageError refusal(List<String> notFetched) {
+        List<String> lines = new ArrayList<>(List.of(getMessage(), remedy));
+        if (mayLackLibrary()) {
+            lines.addAll(notFetched);
+        }
+        return new UsageError(String.join("\n", lines), this);
     }
 }

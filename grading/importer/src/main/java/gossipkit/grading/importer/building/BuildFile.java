@@ -1,10 +1,12 @@
-package gossipkit.grading.importer;
+package gossipkit.grading.importer.building;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.DataFiles;
 import gossipkit.grading.core.process.Program;
 import java.io.File;
 import java.io.IOException;
@@ -15,12 +17,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Maven or Gradle file of an imported project. Maven fetches its dependencies, but no build phase is run. */
 public record BuildFile(Path file) {
-    static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
+    public static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
     private static final Pattern DEPENDENCY_NOT_IN_KIT = Pattern.compile(
             "(?s)<dependency>(?:(?!</dependency>).){0,200}?<groupId>\\s*+(?!junit|net.jqwik|org.(junit|hamcrest|assertj|pitest|opentest4j|apiguardian))");
@@ -29,13 +30,8 @@ public record BuildFile(Path file) {
             Pattern.compile("(?s)<!--.*?-->|<(plugins|dependencyManagement|exclusions)>.*?</\\1>");
     private static final int MESSAGE_CHARS_MAX = 500;
 
-    /** Matches both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
-    private static final Pattern COORDINATES = Pattern.compile(
-            "(?im)^\\s*(?:test)?(?:implementation|api|compile|runtime)(?:Only)?[\\s(]+(?:group\\W+|['\"])"
-                    + "([\\w.-]+)(?::|\\W+name\\W+)([\\w.-]+)(?::|\\W+version\\W+)([\\w.-]+)['\"]");
-
     /** Fetches the jars of direct and transitive dependencies. Throws a {@link UsageError} if Maven cannot do so. */
-    List<Path> dependencies() throws IOException {
+    public List<Path> dependencies() throws IOException {
         Path maven = SearchPath.ofThisProcess()
                 .find("mvn")
                 .orElseThrow(
@@ -74,11 +70,13 @@ public record BuildFile(Path file) {
         }
     }
 
-    /** The outermost build file among those files. */
+    /** The outermost build file among those files, preferably one beside a folder {@code src}. */
     public static Optional<BuildFile> among(Collection<Path> files) {
         return files.stream()
                 .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
-                .min(Comparator.comparing(Path::getNameCount))
+                .filter(file -> !DataFiles.isOfBuildTool(PathOrder.withSlashes(file)))
+                .min(Comparator.comparing((Path file) -> !Files.isDirectory(file.resolveSibling("src")))
+                        .thenComparing(Path::getNameCount))
                 .map(BuildFile::new);
     }
 
@@ -90,22 +88,7 @@ public record BuildFile(Path file) {
                 .find();
     }
 
-    /** A pom with the dependencies that a Gradle file spells out. Those with a variable are left out. */
-    String asPom() {
-        return COORDINATES
-                .matcher(TextFile.read(file))
-                .results()
-                .map(found ->
-                        "<dependency>" + coordinates(found.group(1), found.group(2), found.group(3)) + "</dependency>")
-                .collect(Collectors.joining(
-                        "\n",
-                        "<project><modelVersion>4.0.0</modelVersion>" + coordinates("course", "exercise", "1")
-                                + "<dependencies>",
-                        "</dependencies></project>"));
-    }
-
-    private static String coordinates(String group, String artifact, String version) {
-        return "<groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>"
-                .formatted(group, artifact, version);
+    private String asPom() {
+        return new GradleDependencies(new GradleBuild(file)).asPom();
     }
 }
