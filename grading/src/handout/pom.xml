@@ -29,7 +29,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
-    <pitest.version>1.31.0</pitest.version>
+    <pitest-maven.version>1.30.2</pitest-maven.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
   </properties>
 
