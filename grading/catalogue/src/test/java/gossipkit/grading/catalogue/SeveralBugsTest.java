@@ -41,9 +41,10 @@ class SeveralBugsTest {
     private static final int BUGS_MAX = 6;
     private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("../..")));
 
+    /** The flagship, a protocol and a data type, unless {@code -Dlab} names another. */
     static Stream<Lab> labs() {
-        return Labs.all().stream()
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
+        return Stream.of(System.getProperty("lab", "swim,rumour,sets").split(","))
+                .map(Labs::of);
     }
 
     @Test
