@@ -27,6 +27,7 @@ class GradebookKitTest {
     private Path folder;
 
     @Test
+    @Tag("ci")
     void aClassIsGradedCommentedAdjustedAndCompared() throws Exception {
         String mutant = KnownMutants.of(
                         Labs.of("versions"), Equipment.ofKit().mutants().get())

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.tools.JavaCompiler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class CompilerMessagesTest {
                     ceilDiv | 18 | class Gate { int n = Math.ceilDiv(7, 2); }
                     isPositive | 18 | class Gate { boolean b = java.time.Duration.ZERO.isPositive(); }
                     """)
+    @Tag("ci")
     void newerJavaIsNamed(String what, int release, String code) {
         int ofCourses = release <= 21 ? 21 : 25;
         SubjectSources newer = Swim.inJava(JavaRelease.JAVA_17, sources(PACKAGE + "import java.util.*;\n" + code));

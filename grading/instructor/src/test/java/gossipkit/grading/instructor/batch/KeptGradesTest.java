@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class KeptGradesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "null", "[]", "{\"report\":null,\"millis\":1}", "{\"sha256\":\"", "\0\0\0"})
+    @Tag("ci")
     void aDamagedGradeIsNamedAndGradedAgain(String content) throws IOException {
         handIn("ada", "hers");
         run();

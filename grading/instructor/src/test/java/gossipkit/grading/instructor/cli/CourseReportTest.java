@@ -77,6 +77,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("ci")
     void staleResultsHaveNoScoreAndReachNoMinimum() throws IOException {
         Path old = Files.copy(copy.mavenHasMutated(), out.resolve("old.xml"));
         Files.setLastModifiedTime(old, FileTime.fromMillis(0));

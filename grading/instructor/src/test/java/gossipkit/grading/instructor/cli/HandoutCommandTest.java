@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class HandoutCommandTest {
     private Path folder;
 
     @Test
+    @Tag("ci")
     void theStarterIsHandedOutInOneCommit() {
         // A stand-in would not do: after an edit of the lab, the command also grades the reference.
         assertThat(handOutWith(Equipment.ofKit())).as(err.toString()).isZero();

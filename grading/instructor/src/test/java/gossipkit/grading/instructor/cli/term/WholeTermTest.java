@@ -92,6 +92,7 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("oneTerm")
+    @Tag("ci")
     void marksFollowTheModelAndEachChangeIsListedWithItsCause(long seed, Site site) throws IOException {
         Term term = new Term(seed);
         MarkModel model = site.model(term);
