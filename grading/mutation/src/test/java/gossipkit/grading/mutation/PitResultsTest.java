@@ -156,7 +156,10 @@ class PitResultsTest {
     }
 
     private static Optional<PitResults> results(Path file) {
-        return PitXml.results(PitFile.read(file, PitLookup.COMMAND), SmallReport.sources(SmallReport.SOURCE), CheckCatalogue.of(Swim.LAB));
+        return PitXml.results(
+                PitFile.read(file, PitLookup.COMMAND),
+                SmallReport.sources(SmallReport.SOURCE),
+                CheckCatalogue.of(Swim.LAB));
     }
 
     private Path file(String detected, String status, int line, String tests) throws IOException {
