@@ -9,7 +9,7 @@ rem A backslash at the end, as in E:\, would escape a quote.
 if "%root:~-1%"=="\" set "root=%root%."
 set "name=grading\kit"
 
-rem As in gossipkit.grading.core.base.InstallAdvice.
+rem As in gossipkit.grading.core.base.SearchPath.
 set "get_jdk=install a JDK, 25 or newer, from https://adoptium.net, and set JAVA_HOME to the folder that has its bin folder"
 
 set "java=java"

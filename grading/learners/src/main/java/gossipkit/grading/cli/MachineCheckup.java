@@ -1,6 +1,5 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.SearchPath;
@@ -89,7 +88,7 @@ final class MachineCheckup {
 
     private void checkMaven(boolean checkout) {
         if (!addProgramRow("mvn", checkout, checkout ? "builds the kit" : "builds a lab's own Maven project")) {
-            advice.add("For mvn: " + InstallAdvice.MAVEN);
+            advice.add("For mvn: " + SearchPath.INSTALL_MAVEN);
         }
     }
 
@@ -98,7 +97,7 @@ final class MachineCheckup {
         String jdk = Runtime.version() + " in " + ThisJava.home();
         addRow("JDK", compiler, true, jdk + (compiler ? "" : " has no compiler"));
         if (!compiler) {
-            advice.add("For a compiler: " + InstallAdvice.JDK);
+            advice.add("For a compiler: " + SearchPath.INSTALL_JDK);
         }
     }
 

@@ -2,7 +2,6 @@ package gossipkit.grading.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.sandbox.Box;
@@ -42,7 +41,7 @@ class MachineCheckupTest {
         assertThat(checkup.lines())
                 .anyMatch(line -> line.matches(" +mvn +MISSING .*"))
                 .contains("To install what is missing, as root: dnf install bubblewrap util-linux")
-                .contains("For mvn: " + InstallAdvice.MAVEN);
+                .contains("For mvn: " + SearchPath.INSTALL_MAVEN);
     }
 
     @Test

@@ -2,7 +2,7 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.InstallAdvice;
+import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.fixtures.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -79,7 +79,7 @@ class ScriptStatusTest {
         assertThat(script.lines())
                 .containsExactly(
                         "No runtime is installed.",
-                        "kit: " + folder.resolve("bin/java") + " does not start: " + InstallAdvice.JDK);
+                        "kit: " + folder.resolve("bin/java") + " does not start: " + SearchPath.INSTALL_JDK);
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ class ScriptStatusTest {
     void anOldJavaIsRefusedWithAWayToGetANewOne(String version) throws Exception {
         java("echo 'openjdk version \"" + version + "\"' >&2; [[ $* = *-version && $* != *@* ]]");
 
-        assertThat(run(KIT, "grade").lines()).singleElement().asString().endsWith(InstallAdvice.JDK);
+        assertThat(run(KIT, "grade").lines()).singleElement().asString().endsWith(SearchPath.INSTALL_JDK);
         assertThat(run(GRADE, "in").lines()).last().asString().contains("https://adoptium.net");
     }
 

@@ -10,6 +10,14 @@ import java.util.stream.Stream;
 /** The folders in which the system looks for programs, as the variable {@code PATH} lists them. */
 public record SearchPath(String folders) {
 
+    /** Ends a message. It names no package manager, since many offer only an old JDK. The launchers say the same. */
+    public static final String INSTALL_JDK = "install a JDK, 25 or newer, from https://adoptium.net,"
+            + " and set JAVA_HOME to the folder that has its bin folder";
+
+    /** Ends a message. It names no package manager, since most offer only an old Maven. */
+    public static final String INSTALL_MAVEN = "install Maven, 3.10 or newer, from"
+            + " https://maven.apache.org/download.cgi, and add its bin folder to PATH";
+
     /** The extensions of programs, which a Windows command omits. */
     private static final List<String> ENDINGS = File.separatorChar == '/' ? List.of("") : List.of(".exe", ".cmd");
 

@@ -11,6 +11,37 @@ public final class ThisJava {
     /** The launcher sets it under {@code ulimit -v}, where Java would reserve more addresses than it may have. */
     private static final String HEAP_MAX = "gossipkit.heapMax";
 
+    /** The files with the flags, which the launchers give to {@code java} after an {@code @}. The jar has a copy. */
+    public enum ArgumentFile {
+        COMMON("common.args"),
+        MEMORY("memory.args");
+
+        private final String name;
+        private final String text;
+
+        ArgumentFile(String name) {
+            this.name = name;
+            this.text = Resource.text(ArgumentFile.class, name);
+        }
+
+        /** Its path from the root of any kit. */
+        public String path() {
+            return "grading/jvm/" + name;
+        }
+
+        public String text() {
+            return text;
+        }
+
+        /** For a JVM that cannot open the file, as in the sandbox. */
+        private List<String> flags() {
+            return text.lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
     private ThisJava() {}
 
     /** Where it is installed. */

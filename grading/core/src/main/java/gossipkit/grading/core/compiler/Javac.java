@@ -2,7 +2,7 @@ package gossipkit.grading.core.compiler;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
-import gossipkit.grading.core.base.InstallAdvice;
+import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -77,7 +77,7 @@ public final class Javac {
             throws Ungradable {
         if (compiler == null) {
             throw new Ungradable(
-                    Verdict.GRADER_ERROR, sources.name(), "this Java has no compiler: " + InstallAdvice.JDK);
+                    Verdict.GRADER_ERROR, sources.name(), "this Java has no compiler: " + SearchPath.INSTALL_JDK);
         }
         return DeepStack.call(() -> compileHere(sources, world, inspection, messages));
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -203,6 +203,6 @@ class SubjectCompilerTest {
                 Ungradable.class, () -> new SubjectCompiler(null).compile(Sources.subject(Sources.doNothing())));
 
         assertThat(ungradable.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(ungradable.reason()).isEqualTo("this Java has no compiler: " + InstallAdvice.JDK);
+        assertThat(ungradable.reason()).isEqualTo("this Java has no compiler: " + SearchPath.INSTALL_JDK);
     }
 }

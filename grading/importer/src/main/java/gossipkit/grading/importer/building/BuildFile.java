@@ -1,7 +1,6 @@
 package gossipkit.grading.importer.building;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.InstallAdvice;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.TemporaryFolder;
@@ -38,7 +37,7 @@ public record BuildFile(Path file) {
                 .orElseThrow(
                         () -> new UsageError(
                                 "Maven is not installed, so the dependencies of " + file
-                                        + " were not fetched: " + InstallAdvice.MAVEN
+                                        + " were not fetched: " + SearchPath.INSTALL_MAVEN
                                         + ". Or, as in the kit's container, fetch"
                                         + " the jars elsewhere, for example with mvn dependency:copy-dependencies, and name each with --library."));
         try (TemporaryFolder work = TemporaryFolder.create("maven")) {

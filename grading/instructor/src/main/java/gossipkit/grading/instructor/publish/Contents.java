@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.ArgumentFile;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.ThisJava.ArgumentFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.ArgumentFile;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.ThisJava.ArgumentFile;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
 import java.net.URI;
