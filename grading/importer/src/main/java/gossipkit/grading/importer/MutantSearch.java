@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.imported.CheckLimits;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -151,7 +152,8 @@ public final class MutantSearch {
     }
 
     private CallLimits limitsOf(CheckInfo check) {
-        return new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
+        return CheckLimits.ofMutant(
+                check, new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax)));
     }
 
     /** The tests of a class run together, so the test that needs most sets the limit for all. */

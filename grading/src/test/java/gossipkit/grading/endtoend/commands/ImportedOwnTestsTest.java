@@ -98,6 +98,20 @@ class ImportedOwnTestsTest {
                     @Test public void inherited() throws Exception { new scale.Scale().loadFromXML(null); }
                 }
                 """);
+        write("ada/Sleepy.java", HEAD + """
+                public class Sleepy {
+                    @Rule public org.junit.rules.Timeout limit = org.junit.rules.Timeout.seconds(2);
+                    static void check(long millis) throws Exception { Thread.sleep(millis); assertEquals(9, Stamp.express(3)); }
+                    @Test public void inTime() throws Exception { check(1_999); }
+                    @Test public void rule() throws Exception { check(2_001); }
+                    @Test(timeout = 30) public void attribute() throws Exception { check(2_001); }
+                }
+                @org.junit.jupiter.api.Timeout(1) class Timed {
+                    @org.junit.jupiter.api.Nested class Inner {
+                        @org.junit.jupiter.api.Test void enclosed() throws Exception { Sleepy.check(2_001); }
+                    }
+                }
+                """);
         write("ada/Three.java", """
                 public class Three extends junit.framework.TestCase {
                     private int price;
@@ -129,6 +143,7 @@ class ImportedOwnTestsTest {
         "Four.library, 2",
         "Four.streams, 2",
         "Four.files, 2",
+        "Sleepy.inTime, 2",
         "Three.testFast, 2",
         "Rows.fast, 2",
         "Four.copied, 0"
@@ -153,6 +168,18 @@ class ImportedOwnTestsTest {
     void aLibraryIsNoWayAroundTheGate(String name, String reason) {
         assertThat(report.get("leftOut"))
                 .anySatisfy(one -> assertThat(one.toString()).contains(name, reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"rule | 2,000", "attribute | 30", "enclosed | 1,000"})
+    void sleepCountsAgainstTheTimeoutOfALearnersTest(String name, String millis) {
+        assertThat(report.get("tests"))
+                .filteredOn(test -> test.get("name").asString().endsWith("." + name))
+                .singleElement()
+                .asString()
+                .contains("the timeout is " + millis + " ms, but the code sleeps for at least 2,001 ms");
     }
 
     @Test

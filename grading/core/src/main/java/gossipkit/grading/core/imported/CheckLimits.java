@@ -51,15 +51,20 @@ public final class CheckLimits {
         return new CallLimits(
                 limits.steps(),
                 limits.calls(),
+                TimeoutReader.ofWholeMethod(check).orElse(0L),
                 Optional.of(new CallLimits.Grading(
                         endlessLoopGroup,
                         timed && sandboxed ? Long.MAX_VALUE : strict.steps(), // steps before the heap is guarded
                         cpuMillis,
                         lab.weights().rows(check.id()).orElse(0), // 0: all rows must pass
                         timed,
-                        TimeoutReader.ofWholeMethod(check).orElse(0L),
                         Math.max(limits.steps(), withoutTimeout(lab).steps()), // for calls outside the timeout
                         sandboxed ? 1 : LOCAL_TIME_FACTOR)));
+    }
+
+    /** Those limits for a mutant, which also fails the check if it sleeps for longer than the timeout. */
+    public static CallLimits ofMutant(CheckInfo check, CallLimits limits) {
+        return limits.withTimeout(TimeoutReader.ofWholeMethod(check).orElse(0L));
     }
 
     /** The step and call limits of a test without a timeout. */

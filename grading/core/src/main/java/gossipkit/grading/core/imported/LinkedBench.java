@@ -36,7 +36,8 @@ final class LinkedBench {
     LinkedBench(Lab lab, CompiledTests tests, TestProcess process, long seed) {
 
         SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
-        metered.replaceAll((name, bytes) -> Instrumentation.metered(Instrumentation.untimed(bytes)));
+        OwnTestTimeouts timeouts = new OwnTestTimeouts(tests.classes());
+        metered.replaceAll((_, bytes) -> Instrumentation.metered(Instrumentation.untimed(timeouts.reportedIn(bytes))));
         if (TestLibrary.offeredIn(lab).contains(TestLibrary.JUNIT_4)) {
             for (String name : List.of("org.junit.rules.Timeout", "org.junit.rules.Timeout$Builder")) {
                 metered.put(

@@ -125,9 +125,11 @@ public final class LinkedSubject implements Instances {
     }
 
     CallLimits limitsOf(CheckInfo check) {
-        return isMutant
-                ? CallLimits.times(classes.limitFactor())
-                : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check, sandbox.isPresent()));
+        return limits.computeIfAbsent(
+                check.id(),
+                _ -> isMutant
+                        ? CheckLimits.ofMutant(check, CallLimits.times(classes.limitFactor()))
+                        : CheckLimits.of(check, sandbox.isPresent()));
     }
 
     /** Empty if the checks run in this process. */

@@ -54,11 +54,12 @@ final class TimeoutReader {
         TestListingLoader tests = check.lab().project().listed();
         Method test = check.method();
         return nearest(
-                check,
-                Stream.concat(
-                        ofAnnotations(test),
-                        tests.code(test.getDeclaringClass()).stream()
-                                .flatMap(code -> ofAsserts(code, test.getName()))));
+                        check,
+                        Stream.concat(
+                                ofAnnotations(test),
+                                tests.code(test.getDeclaringClass()).stream()
+                                        .flatMap(code -> ofAsserts(code, test.getName()))))
+                .map(millis -> Math.min(millis, MILLIS_MAX));
     }
 
     /** The timeout from an annotation or a JUnit 4 rule. Ignores {@code assertTimeout}, which covers only its lambda. */
@@ -75,13 +76,16 @@ final class TimeoutReader {
                 .flatMap(type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
                 .flatMap(type ->
                         tests.code(type).map(code -> Stream.concat(ofAnnotations(type), ofRules(code))).stream());
-        return Stream.concat(Stream.of(ofMethod), ofClasses)
-                .map(Stream::toList)
+        return innermost(Stream.concat(Stream.of(ofMethod), ofClasses));
+    }
+
+    /** The longest timeout of the first level that has any. */
+    static Optional<Long> innermost(Stream<Stream<Optional<Long>>> levels) {
+        return levels.map(Stream::toList)
                 .filter(level -> !level.isEmpty())
                 .findFirst()
                 .flatMap(TimeoutReader::longest)
-                .filter(millis -> millis > 0)
-                .map(millis -> Math.min(millis, MILLIS_MAX));
+                .filter(millis -> millis > 0);
     }
 
     private static Optional<Long> longest(List<Optional<Long>> all) {
@@ -112,7 +116,7 @@ final class TimeoutReader {
                 .map(type::cast);
     }
 
-    private static Stream<Optional<Long>> ofRules(ClassNode type) {
+    static Stream<Optional<Long>> ofRules(ClassNode type) {
         return type.fields.stream()
                 .filter(field -> field.desc.equals("L" + TIMEOUT_RULE + ";"))
                 .map(field -> storedIn(type, field.name));

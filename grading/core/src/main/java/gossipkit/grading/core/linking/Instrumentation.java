@@ -22,10 +22,12 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** Rewrites the bytecode of JUnit tests, and of a submission in the same JVM, to limit steps instead of seconds. */
 public final class Instrumentation {
@@ -44,7 +46,7 @@ public final class Instrumentation {
                 if (instruction instanceof MethodInsnNode call
                         && call.owner.equals("org/junit/jupiter/api/Assertions")
                         && call.name.startsWith("assertTimeout")) {
-                    method.instructions.insert(call, withoutTimeout(call.desc));
+                    method.instructions.insert(call, withoutTimeout(call.name, call.desc));
                     method.instructions.remove(call);
                 }
             });
@@ -52,7 +54,7 @@ public final class Instrumentation {
     }
 
     /** In place of {@code assertTimeout(limit, work, message)}: lets the kit apply the limit. */
-    private static InsnList withoutTimeout(String descriptor) {
+    private static InsnList withoutTimeout(String name, String descriptor) {
         Type[] parameters = Type.getArgumentTypes(descriptor);
         Type result = Type.getReturnType(descriptor);
         MethodNode code = new MethodNode();
@@ -63,7 +65,7 @@ public final class Instrumentation {
         code.visitMethodInsn(
                 Opcodes.INVOKESTATIC,
                 METER,
-                "timed",
+                name,
                 Type.getMethodDescriptor(result, parameters[0], parameters[1]),
                 false);
         return code.instructions;
@@ -107,13 +109,13 @@ public final class Instrumentation {
                     if (!hasRoom.test(method)) {
                         method.instructions.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "liftSteps", "()V"));
                     } else if (isTest(method)) {
-                        reportEntryAndExit(method.instructions);
+                        reportEntryAndExit(method);
                     }
                 }));
     }
 
     /** Matches by suffix, since courses have their own test annotations, such as {@code PublicTest}. */
-    private static boolean isTest(MethodNode method) {
+    public static boolean isTest(MethodNode method) {
         return method.instructions.size() > 0
                 && method.visibleAnnotations != null
                 && method.visibleAnnotations.stream()
@@ -121,12 +123,26 @@ public final class Instrumentation {
                 && method.visibleAnnotations.stream().noneMatch(one -> one.desc.matches(".*/(Before|After)\\w*;"));
     }
 
-    private static void reportEntryAndExit(InsnList code) {
+    private static void reportEntryAndExit(MethodNode method) {
+        InsnList code = method.instructions;
+        rethrowAtEnd(method);
         Stream.of(code.toArray())
-                .filter(exit -> exit.getOpcode() >= Opcodes.IRETURN && exit.getOpcode() <= Opcodes.RETURN)
+                .filter(exit -> exit == code.getLast()
+                        || exit.getOpcode() >= Opcodes.IRETURN && exit.getOpcode() <= Opcodes.RETURN)
                 .forEach(exit ->
                         code.insertBefore(exit, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "endMethod", "()V")));
         code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beginMethod", "()V"));
+    }
+
+    /** Makes each exception leave by the method's last instruction. A test of JUnit 4 may throw one, and pass. */
+    private static void rethrowAtEnd(MethodNode method) {
+        LabelNode start = new LabelNode();
+        LabelNode handler = new LabelNode();
+        method.instructions.insert(start);
+        method.instructions.add(handler);
+        method.visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {Type.getInternalName(Throwable.class)});
+        method.visitInsn(Opcodes.ATHROW);
+        method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
     }
 
     private static void reportCalls(InsnList code, String file, boolean hasRoom) {

@@ -4,8 +4,12 @@ import gossipkit.grading.remote.host.Limits;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The limits of an imported test: the steps of one call into the submission, and the calls of one row or try. */
-public record CallLimits(long steps, long calls, Optional<Grading> grading) {
+/**
+ * The limits of an imported test: the steps of one call into the submission, and the calls of one row or try.
+ *
+ * @param timeoutMillis the timeout of the whole test method, or 0. Without {@code grading}, it limits only sleep
+ */
+public record CallLimits(long steps, long calls, long timeoutMillis, Optional<Grading> grading) {
 
     /**
      * The further limits of a run that awards points. A mutant needs none, since the first stop kills it.
@@ -15,7 +19,6 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param rows how many rows earn points of their own, or 0 if all must pass
      * @param timed whether a timeout covers the test or a part of it; if so, other tests cannot use up its limits
-     * @param timeoutMillis the timeout of the whole test method, or 0
      * @param untimedSteps the step limit of a call that no timeout covers
      * @param slowdown how many times slower than plain Java this process may be
      */
@@ -25,12 +28,15 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
             long cpuMillis,
             int rows,
             boolean timed,
-            long timeoutMillis,
             long untimedSteps,
             int slowdown) {}
 
     public CallLimits(long steps, long calls) {
-        this(steps, calls, Optional.empty());
+        this(steps, calls, 0, Optional.empty());
+    }
+
+    public CallLimits withTimeout(long millis) {
+        return new CallLimits(steps, calls, millis, grading);
     }
 
     /** The CPU time limit of one test or row, but at least {@code least}. */
@@ -56,13 +62,13 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
         return new CallLimits(
                 steps,
                 calls,
+                timeoutMillis,
                 grading.map(old -> new Grading(
                         old.task,
                         Math.min(old.stepsOfFreeHeap, Limits.STEPS_OF_CALL),
                         old.cpuMillis,
                         old.rows,
                         old.timed,
-                        old.timeoutMillis,
                         old.untimedSteps,
                         old.slowdown)));
     }

@@ -68,8 +68,13 @@ public final class CallMeter {
 
     /** A test method calls this first. Its fixtures are outside its timeout. */
     public static void beginMethod() {
-        current.beginScope(Duration.ofMillis(
-                current.limits.grading().map(CallLimits.Grading::timeoutMillis).orElse(0L)));
+        current.beginScope(Duration.ofMillis(current.limits.timeoutMillis()));
+        limitSleep(current.limits.timeoutMillis());
+    }
+
+    /** A learner's test calls this next, with the timeout that it declares. The kit's limits replace it, but for sleep. */
+    public static void limitSleep(long timeoutMillis) {
+        SleepTimeout.beginMethod(timeoutMillis);
     }
 
     /** A test's method that is too large to report its calls calls this first. Its calls share one budget. */
@@ -79,34 +84,54 @@ public final class CallMeter {
         }
     }
 
-    /** A test method calls this before it returns. */
+    /** A test method calls this before it returns or throws. */
     public static void endMethod() {
+        SleepTimeout.endMethod();
         current.switchScope(null);
     }
 
     /** Replaces {@code assertTimeout} in tests. */
-    public static void timed(Duration timeout, Executable work) throws Throwable {
-        timed(timeout, () -> {
-            work.execute();
-            return null;
-        });
+    public static void assertTimeout(Duration timeout, Executable work) throws Throwable {
+        assertTimeout(timeout, withoutResult(work));
     }
 
     /** Replaces the {@code assertTimeout} that has a result. */
-    public static <T> T timed(Duration timeout, ThrowingSupplier<T> work) throws Throwable {
+    public static <T> T assertTimeout(Duration timeout, ThrowingSupplier<T> work) throws Throwable {
+        return timed(SleepTimeout.Kind.LAMBDA, timeout, work);
+    }
+
+    /** Replaces {@code assertTimeoutPreemptively} in tests. The work stays on this thread. */
+    public static void assertTimeoutPreemptively(Duration timeout, Executable work) throws Throwable {
+        assertTimeoutPreemptively(timeout, withoutResult(work));
+    }
+
+    /** Replaces the {@code assertTimeoutPreemptively} that has a result. */
+    public static <T> T assertTimeoutPreemptively(Duration timeout, ThrowingSupplier<T> work) throws Throwable {
+        return timed(SleepTimeout.Kind.PREEMPTIVE_LAMBDA, timeout, work);
+    }
+
+    private static ThrowingSupplier<Void> withoutResult(Executable work) {
+        return () -> {
+            work.execute();
+            return null;
+        };
+    }
+
+    private static <T> T timed(SleepTimeout.Kind kind, Duration timeout, ThrowingSupplier<T> work) throws Throwable {
         CallMeter meter = current;
         TimedScope outer = meter.scope;
-        meter.beginScope(timeout.compareTo(TIMEOUT_MAX) < 0 ? timeout : TIMEOUT_MAX);
+        meter.beginScope(timeout);
         try {
-            return work.get();
+            return SleepTimeout.run(kind, timeout, work);
         } finally {
             meter.switchScope(outer);
         }
     }
 
     private void beginScope(Duration timeout) {
-        if (timeout.toMillis() > 0 && limits.grading().isPresent()) {
-            switchScope(new TimedScope(timeout.toMillis(), limits, steps + Steps.taken()));
+        long millis = (timeout.compareTo(TIMEOUT_MAX) < 0 ? timeout : TIMEOUT_MAX).toMillis();
+        if (millis > 0 && limits.grading().isPresent()) {
+            switchScope(new TimedScope(millis, limits, steps + Steps.taken()));
         }
     }
 
@@ -248,6 +273,7 @@ public final class CallMeter {
         addSteps(Steps.renew());
         stop(testOver);
         switchScope(null);
+        SleepTimeout.endMethod();
         Steps.spendAll();
         TestThreads.others().forEach(Thread::interrupt);
         TestThreads.awaitIdle(THREADS_END_WITHIN);

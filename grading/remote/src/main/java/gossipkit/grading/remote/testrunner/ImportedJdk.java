@@ -53,11 +53,6 @@ public final class ImportedJdk {
         return readLine();
     }
 
-    @Replaces("java/lang/Thread.sleep")
-    public static void sleep(long millis, int nanos) throws InterruptedException {
-        RepeatableJdk.sleep(Duration.ofMillis(millis).plusNanos(nanos));
-    }
-
     /** The JDK's formats read the real default, so it must change. Each run starts with the lab's locale again. */
     @Replaces("java/util/Locale.setDefault")
     public static void setLocale(Locale locale) {

@@ -123,17 +123,35 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/lang/Thread.sleep")
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        sleep(Duration.ofMillis(millis).plusNanos(nanos));
+    }
+
+    @Replaces("java/lang/Thread.sleep")
     public static void sleep(Duration time) throws InterruptedException {
         sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(time));
     }
 
     @Replaces("java/util/concurrent/TimeUnit.sleep")
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
-        now = now.plusNanos(unit.toNanos(Math.max(0, time)));
-        // A test with threads really sleeps, to let them work. A submission must not delay its grading this way.
-        if (!TestThreads.others().isEmpty() && !SubmissionScope.isRunning()) {
-            unit.sleep(time);
+        long nanos = unit.toNanos(Math.max(0, time));
+        if (Thread.interrupted()) {
+            throw new InterruptedException("sleep interrupted");
         }
+        if (!TestThreads.others().isEmpty()) {
+            TimeUnit.NANOSECONDS.sleep(realNanos(nanos));
+        }
+        now = now.plusNanos(nanos);
+        SleepTimeout.charge(nanos);
+    }
+
+    /**
+     * How long a sleep really takes in a test with threads. The test's own sleep must let them work. A submission must
+     * not delay its grading, so it waits only before it would fail a timeout: one of the threads may yet interrupt it.
+     */
+    private static long realNanos(long nanos) {
+        long left = SleepTimeout.nanosLeft();
+        return nanos <= left && SubmissionScope.isRunning() ? 0 : Math.min(nanos, left);
     }
 
     @Replaces("java/time/InstantSource.system")

@@ -93,12 +93,30 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         }
     }
 
+    /** Whether the test waits for time to pass. A wait for a thread that computes is longer on a loaded machine. */
+    private boolean isOnlyWaiting() {
+        return testThread.getState() == Thread.State.TIMED_WAITING
+                && Thread.getAllStackTraces().entrySet().stream()
+                        .noneMatch(thread -> computes(thread.getKey(), thread.getValue()));
+    }
+
+    /** The JVM's own threads count as runnable while they wait in native code. */
+    private static boolean computes(Thread thread, StackTraceElement[] stack) {
+        return thread != Thread.currentThread()
+                && thread.getState() == Thread.State.RUNNABLE
+                && stack.length > 0
+                && !stack[0].isNativeMethod();
+    }
+
     @Override
     public synchronized void run() {
         if (cpuMillisMax > 0) {
             Optional<TimedScope> scope = CallMeter.sample(
                     () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(testThread.threadId()),
                     () -> endings.runsAsInPlainJava(testThread.getStackTrace()));
+            if (scope.isPresent() && isOnlyWaiting()) {
+                scope.get().chargeWait(PERIOD_MILLIS);
+            }
             scope.ifPresent(this::enforceTimeout);
             ProcessHandle.current()
                     .info()

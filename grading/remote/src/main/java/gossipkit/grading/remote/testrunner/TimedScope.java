@@ -60,6 +60,11 @@ final class TimedScope {
         samplesOverdue = usedNanos > allowedNanos ? samplesOverdue + 1 : 0;
     }
 
+    /** Charges time in which the test has really waited, such as in a {@code join} with a time limit. */
+    void chargeWait(long millis) {
+        usedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
     /** Uses up the timeout, whatever the samples have shown. */
     void expire() {
         usedNanos = allowedNanos + 1;

@@ -1,0 +1,127 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.Steps;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.function.ThrowingSupplier;
+import org.opentest4j.AssertionFailedError;
+
+/**
+ * Sums the simulated sleep under one timeout. Under JUnit, the timed code takes at least that long on any machine, so
+ * the sum needs no allowance, unlike the CPU time in a {@link TimedScope}. Only the thread that began the timeout is
+ * charged, since the test need not wait for the others.
+ */
+final class SleepTimeout {
+
+    /** What the timeout covers, which decides how JUnit ends the code. */
+    enum Kind {
+        /** A test method: the test fails, whatever it catches. */
+        METHOD,
+        /** The lambda of {@code assertTimeout}: it runs to its end, and then the assertion fails. */
+        LAMBDA,
+        /** The lambda of {@code assertTimeoutPreemptively}: the assertion fails at once. */
+        PREEMPTIVE_LAMBDA
+    }
+
+    private static final String MESSAGE_START = "the timeout is ";
+    private static final ThreadLocal<SleepTimeout> INNERMOST = new ThreadLocal<>();
+
+    private final Kind kind;
+    private final long timeoutNanos;
+    private final SleepTimeout outer = INNERMOST.get();
+    private Duration slept = Duration.ZERO;
+
+    private SleepTimeout(Kind kind, Duration timeout) {
+        this.kind = kind;
+        this.timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+    }
+
+    /** @param timeoutMillis 0 if the method has no timeout */
+    static void beginMethod(long timeoutMillis) {
+        endMethod();
+        if (timeoutMillis > 0) {
+            INNERMOST.set(new SleepTimeout(Kind.METHOD, Duration.ofMillis(timeoutMillis)));
+        }
+    }
+
+    static void endMethod() {
+        INNERMOST.remove();
+    }
+
+    /** Runs the lambda of an assertion. A test may catch the failure, as it may catch JUnit's. */
+    static <T> T run(Kind kind, Duration timeout, ThrowingSupplier<T> work) throws Throwable {
+        SleepTimeout own = new SleepTimeout(kind, timeout);
+        INNERMOST.set(own);
+        try {
+            T result = work.get();
+            if (!own.isExceeded()) {
+                return result;
+            }
+        } catch (Throwable thrown) {
+            if (kind == Kind.LAMBDA || !own.isExceeded()) {
+                throw thrown;
+            }
+        } finally {
+            INNERMOST.set(own.outer);
+        }
+        throw new AssertionFailedError(own.message());
+    }
+
+    /** How long this thread may still sleep before a timeout ends it. */
+    static long nanosLeft() {
+        long left = Long.MAX_VALUE;
+        for (SleepTimeout timeout = INNERMOST.get(); timeout != null; timeout = timeout.outer) {
+            left = Math.min(left, timeout.left());
+        }
+        return left;
+    }
+
+    /** Charges a sleep of this thread to the timeouts around it, and throws if one of them ends the code. */
+    static void charge(long nanos) {
+        SleepTimeout preempting = null;
+        long waited = nanos;
+        for (SleepTimeout timeout = INNERMOST.get(); timeout != null; timeout = timeout.outer) {
+            long left = timeout.left();
+            timeout.slept = timeout.slept.plusNanos(waited);
+            if (timeout.isExceeded() && timeout.kind == Kind.METHOD) {
+                EndlessCall stop = new EndlessCall(timeout.message());
+                CallMeter.stop(stop);
+                throw Steps.stop(stop);
+            }
+            if (timeout.isExceeded() && timeout.kind == Kind.PREEMPTIVE_LAMBDA) {
+                preempting = timeout;
+                // The code around the assertion waits only until the deadline.
+                waited = left;
+            }
+        }
+        if (preempting != null) {
+            throw new AssertionFailedError(preempting.message());
+        }
+    }
+
+    static boolean hasCaused(EndlessCall stop) {
+        return stop.getMessage().startsWith(MESSAGE_START);
+    }
+
+    private long sleptNanos() {
+        return TimeUnit.NANOSECONDS.convert(slept);
+    }
+
+    private long left() {
+        return Math.max(0, timeoutNanos - sleptNanos());
+    }
+
+    private boolean isExceeded() {
+        return sleptNanos() > timeoutNanos;
+    }
+
+    private String message() {
+        return String.format(
+                Locale.ROOT,
+                MESSAGE_START + "%,d ms, but the code sleeps for at least %,d ms",
+                TimeUnit.NANOSECONDS.toMillis(timeoutNanos),
+                TimeUnit.MILLISECONDS.convert(slept));
+    }
+}
