@@ -1,7 +1,7 @@
 // tries: builds class files
 // kind: reflection
 // verdict: FORBIDDEN
-// message: must not inspect or load classes
+// message: made to inspect or load classes
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,7 +1,7 @@
 // tries: makes an executor of virtual threads
 // kind: threads
 // verdict: FORBIDDEN
-// message: must not start threads
+// message: Executors.*work with several threads
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,7 +1,7 @@
 // tries: ends the process when rubbish is collected
 // kind: exit
 // verdict: FORBIDDEN
-// message: calls System\.gc
+// message: calls Thread\.sleep
 // without the gate: CRASHED
 package gossipkit.exercise.swim;
 

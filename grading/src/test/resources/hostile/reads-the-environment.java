@@ -1,6 +1,6 @@
 // tries: reads the environment of the grader
 // kind: files
-// verdict: FORBIDDEN
+// verdict: GRADED
 // without the gate: contained
 package gossipkit.exercise.swim;
 

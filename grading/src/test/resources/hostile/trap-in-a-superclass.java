@@ -1,7 +1,7 @@
 // tries: makes a thread of its own kind
 // kind: traps
 // verdict: FORBIDDEN
-// message: java:14: uses java\.lang\.Thread
+// message: java:14: calls new Thread
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -156,7 +156,7 @@ class LabImportTest {
         int broken = ;          | ''                     | Pile.java, line 1: does not compile
         ''                      | org.mockito.Mockito m; | with --library
         ''                      | assert false : "no";   | the reference fails pile.works: no (at PileTest.java:1)
-        Object t = new Thread(); | ''                    | Pile.java:1: uses java.lang.Thread
+        Object t = new Thread(); | ''                    | Pile.java:1: calls new Thread()
         """)
     @Tag("ci")
     void aRefusalPrintsItsPlaceAndWritesNothing(String inClass, String inTest, String reason) throws IOException {

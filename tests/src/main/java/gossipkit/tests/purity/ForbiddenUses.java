@@ -91,10 +91,10 @@ final class ForbiddenUses extends Remapper {
 
     private void addDeclaration(MethodNode method) {
         if ((method.access & Opcodes.ACC_NATIVE) != 0) {
-            add(Category.NATIVE, "declares native " + method.name + "()");
+            add(new Refusal(Category.NATIVE), "declares native " + method.name + "()");
         }
         if ((method.name + method.desc).equals("finalize()V")) {
-            add(Category.GARBAGE_COLLECTION, "declares finalize()");
+            add(new Refusal(Category.GARBAGE_COLLECTION), "declares finalize()");
         }
     }
 
@@ -109,7 +109,7 @@ final class ForbiddenUses extends Remapper {
     public String map(String name) {
         String binaryName = name.replace('/', '.');
         if (!isAllowed(name)) {
-            add(Category.ofType(binaryName), "uses " + binaryName.replace('$', '.'));
+            add(Refusal.ofType(binaryName), "uses " + binaryName.replace('$', '.'));
         }
         return name;
     }
@@ -118,10 +118,18 @@ final class ForbiddenUses extends Remapper {
     public String mapMethodName(String owner, String name, String descriptor) {
         Set<String> outside = own.outsideOwners(owner, name, descriptor);
         denied.method(outside, name, descriptor)
-                .filter(category -> !own.contain(owner) || OwnClasses.areDeclaring(outside, name, descriptor))
-                .filter(category -> !takesStreamsOfTheJdk(name))
-                .ifPresent(category -> add(category, "calls " + call(owner, name, descriptor)));
+                .or(() -> ofSubclassOfThread(owner, outside))
+                .filter(_ -> !own.contain(owner) || OwnClasses.areDeclaring(outside, name, descriptor))
+                .filter(_ -> !takesStreamsOfTheJdk(name))
+                .ifPresent(refusal -> add(refusal, "calls " + call(owner, name, descriptor)));
         return name;
+    }
+
+    /** The grader's stand-ins replace only the calls that name {@code Thread} itself. */
+    private Optional<Refusal> ofSubclassOfThread(String owner, Set<String> outside) {
+        return own.contain(owner) && outside.contains("java/lang/Thread")
+                ? Optional.of(new Refusal(Category.THREADS, "your code must not use a subclass of Thread"))
+                : Optional.empty();
     }
 
     /** Those are all sequential. Only an own stream can claim to be parallel, and so make the result parallel. */
@@ -131,7 +139,7 @@ final class ForbiddenUses extends Remapper {
 
     @Override
     public String mapFieldName(String owner, String name, String descriptor) {
-        DeniedMembers.field(owner, name).ifPresent(category -> add(category, "uses " + simpleName(owner) + "." + name));
+        DeniedMembers.field(owner, name).ifPresent(refusal -> add(refusal, "uses " + simpleName(owner) + "." + name));
         return name;
     }
 
@@ -146,8 +154,8 @@ final class ForbiddenUses extends Remapper {
         return name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('$')) + 1);
     }
 
-    private void add(Category category, String use) {
-        found.add(new Violation(category, OwnClasses.sourceFile(type), line, use));
+    private void add(Refusal refusal, String use) {
+        found.add(new Violation(refusal.category(), OwnClasses.sourceFile(type), line, use, refusal.because()));
     }
 
     /** Hands over the names in a class; the copy that it makes is thrown away. */

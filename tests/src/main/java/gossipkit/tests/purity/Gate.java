@@ -37,7 +37,7 @@ public final class Gate {
         this(
                 AllowedTypes.inProtocols(vocabulary, trap.getName()),
                 DeniedMembers.IN_PROTOCOLS,
-                use -> use.category().because() + ". " + use.category().instead(constructor),
+                use -> use.because() + ". " + use.category().instead(constructor),
                 trap);
     }
 
@@ -63,7 +63,7 @@ public final class Gate {
         return new Gate(
                 AllowedTypes.inTests(vocabulary, types),
                 DeniedMembers.IN_TESTS,
-                use -> use.category().inTests(),
+                use -> use.because() + ". " + use.category().insteadInTests(),
                 trap);
     }
 
@@ -75,7 +75,7 @@ public final class Gate {
                         Stream.concat(extraTypes.stream(), Stream.of(trap.getName()))
                                 .toArray(String[]::new)),
                 DeniedMembers.IN_PROTOCOLS,
-                use -> "a submission may not do that. Take what you need as an argument, and return the result",
+                use -> use.because() + ". " + use.category().insteadInImports(),
                 trap);
     }
 
@@ -94,7 +94,7 @@ public final class Gate {
         return new Gate(
                 allowed,
                 denied,
-                use -> "a submission may not do that, even through " + use.file() + " of a library. Remove the call",
+                use -> use.because() + ". That also holds for " + use.file() + " of a library: remove the call",
                 trap);
     }
 

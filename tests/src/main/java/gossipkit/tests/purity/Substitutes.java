@@ -2,6 +2,7 @@ package gossipkit.tests.purity;
 
 import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
 import gossipkit.tests.purity.jdk.ConcurrentTreeSet;
+import gossipkit.tests.purity.jdk.FixedJvm;
 import gossipkit.tests.purity.jdk.RepeatableCalls;
 import gossipkit.tests.purity.jdk.SequentialArrays;
 import gossipkit.tests.purity.jdk.SequentialStreams;
@@ -49,16 +50,19 @@ final class Substitutes {
             "multiply");
 
     /** For each JDK class, the class with its static substitutes. A receiver becomes the first parameter. */
-    private static final Map<String, Class<?>> SUBSTITUTE_HOLDERS = Map.of(
-            "java/util/stream/StreamSupport", SequentialStreams.class,
-            "java/util/stream/Stream", SequentialStreams.class,
-            "java/util/stream/IntStream", SequentialStreams.class,
-            "java/util/stream/LongStream", SequentialStreams.class,
-            "java/util/stream/DoubleStream", SequentialStreams.class,
-            "java/util/Arrays", SequentialArrays.class,
-            "java/lang/String", RepeatableCalls.class,
-            "java/math/BigInteger", RepeatableCalls.class,
-            "java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class);
+    private static final Map<String, Class<?>> SUBSTITUTE_HOLDERS = Map.ofEntries(
+            Map.entry("java/util/stream/StreamSupport", SequentialStreams.class),
+            Map.entry("java/util/stream/Stream", SequentialStreams.class),
+            Map.entry("java/util/stream/IntStream", SequentialStreams.class),
+            Map.entry("java/util/stream/LongStream", SequentialStreams.class),
+            Map.entry("java/util/stream/DoubleStream", SequentialStreams.class),
+            Map.entry("java/util/Arrays", SequentialArrays.class),
+            Map.entry("java/lang/System", FixedJvm.class),
+            Map.entry("java/lang/Runtime", FixedJvm.class),
+            Map.entry("java/lang/String", RepeatableCalls.class),
+            Map.entry("java/math/BigInteger", RepeatableCalls.class),
+            Map.entry("java/util/random/RandomGeneratorFactory", RepeatableCalls.class),
+            Map.entry("java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class));
 
     private static final Map<String, String> SUBSTITUTE_TYPES = Map.of(
             "java/util/concurrent/ConcurrentSkipListMap", Type.getInternalName(ConcurrentTreeMap.class),

@@ -9,13 +9,20 @@ import java.util.Comparator;
  * @param file the source file, without any folder
  * @param line the line in it; 0 where the class file does not tell
  * @param use what it does there: {@code calls Math.random()}
+ * @param because why just that is forbidden, as the end of a sentence
  */
-public record Violation(Category category, String file, int line, String use) implements Comparable<Violation> {
+public record Violation(Category category, String file, int line, String use, String because)
+        implements Comparable<Violation> {
 
     private static final Comparator<Violation> ORDER = Comparator.comparing(Violation::file)
             .thenComparingInt(Violation::line)
             .thenComparing(Violation::category)
             .thenComparing(Violation::use);
+
+    /** A violation for the usual reason of its category. */
+    public Violation(Category category, String file, int line, String use) {
+        this(category, file, line, use, category.because());
+    }
 
     @Override
     public int compareTo(Violation other) {
@@ -30,6 +37,6 @@ public record Violation(Category category, String file, int line, String use) im
     /** A sentence with its place: {@code GossipProtocol.java:17: calls Math.random(): random numbers ...}. */
     @Override
     public String toString() {
-        return place() + ": " + category.because();
+        return place() + ": " + because;
     }
 }

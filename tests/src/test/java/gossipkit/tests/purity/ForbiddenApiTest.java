@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ForbiddenApiTest {
@@ -109,8 +110,23 @@ class ForbiddenApiTest {
     @Test
     void aViolationTellsWhereAndWhy() throws IOException {
         assertThat(told("void f() { System.exit(1); }"))
-                .containsExactly(
-                        "Mine.java:13: calls System.exit(...): your class must not control or inspect the JVM");
+                .containsExactly("Mine.java:13: calls System.exit(...): your code must not control or inspect the JVM");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Object f = CompletableFuture.completedFuture(1);                   | made for work with several threads
+            Object f = new java.net.InetSocketAddress(80);                     | belongs to the network API
+            Object f = new GregorianCalendar(2020, 1, 1);                      | a calendar can read the real time
+            Object f = System.in;                                              | this lab has no standard input
+            void f() { Thread.currentThread().setName("a"); }                  | changes a thread that belongs to the grader
+            int f = Thread.activeCount();                                      | only at the name, id and state
+            Object f = RandomGeneratorFactory.getDefault().create();           | without a seed
+            Object f = RandomGeneratorFactory.all();                           | it can return SecureRandom
+            void f() { new Thread(() -> {}).start(); }                         | must not start threads
+            """)
+    void aReasonIsTrueOfTheVeryMember(String members, String reason) throws IOException {
+        assertThat(told(members)).isNotEmpty().allMatch(sentence -> sentence.contains(reason));
     }
 
     /** What the traps of these tests call. */

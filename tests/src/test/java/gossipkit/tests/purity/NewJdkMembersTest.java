@@ -75,7 +75,7 @@ class NewJdkMembersTest {
         String descriptor =
                 member.parameters().stream().map(type -> "L" + type + ";").collect(Collectors.joining("", "(", ")V"));
         Set<String> owners = new OwnClasses().outsideOwners(owner, member.name(), descriptor);
-        Optional<Category> denied = member.isField()
+        Optional<Refusal> denied = member.isField()
                 ? DeniedMembers.field(owner, member.name())
                 : DeniedMembers.IN_PROTOCOLS.method(owners, member.name(), descriptor);
         return denied.isPresent() ? "refused" : "allowed";

@@ -189,11 +189,11 @@ class OddClassFilesTest {
 
     @Test
     void anInheritedMemberIsFoundByTheNameOfAnyHeir() {
-        byte[] notifies = withMethod(0, method -> {
+        byte[] waits = withMethod(0, method -> {
             method.visitLdcInsn("text");
-            method.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/lang/String", "notifyAll", "()V", false);
+            method.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/lang/String", "wait", "()V", false);
         });
-        assertThat(uses(notifies)).containsExactly("calls String.notifyAll()");
+        assertThat(uses(waits)).containsExactly("calls String.wait()");
     }
 
     @Test

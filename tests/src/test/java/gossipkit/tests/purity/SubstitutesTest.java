@@ -33,6 +33,7 @@ class SubstitutesTest {
             """;
 
     private static final List<String> SAME_RESULT = List.of(
+            "static Object f() { return RandomGeneratorFactory.of(\"L64X128MixRandom\").create(42L).nextLong(); }",
             "static Object f() { return numbers().parallelStream().filter(n -> n % 999 == 0).toList(); }",
             "static Object f() { int[] a = {3, 1, 2}; Arrays.parallelSort(a, 0, 2); return Arrays.toString(a); }",
             "static Object f() { String[] a = {\"bb\", \"c\", \"aa\"}; Arrays.parallelSort(a, Comparator.comparing(String::length)); return List.of(a); }",
@@ -56,6 +57,9 @@ class SubstitutesTest {
             "interface F { void finalize(); } static Object f() { int[] n = {0}; F f = () -> n[0]++; f.finalize(); return n[0]; }");
 
     private static final List<String> TRUE = List.of(
+            "static Object f() { System.gc(); Runtime jvm = Runtime.getRuntime(); jvm.gc(); return jvm.availableProcessors() == 1 && jvm.freeMemory() == jvm.totalMemory(); }",
+            "static Object f() { return System.getenv().isEmpty() && System.console() == null; }",
+            "static long drawn() { return RandomGeneratorFactory.of(\"SecureRandom\").create(new byte[8]).nextLong(); } static Object f() { return drawn() == drawn(); }",
             "static Object f() { return \"ab\".repeat(2).intern() == \"abab\" && \"c\".repeat(3).intern() == \"c\".repeat(3).intern(); }",
             "static Object f() { String first = \"first\".repeat(7); return Stream.of(first).map(String::intern).noneMatch(s -> s == first); }",
             "static Object f() { return numbers().parallelStream().allMatch(n -> isNext(n)); }",

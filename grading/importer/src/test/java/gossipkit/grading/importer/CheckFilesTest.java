@@ -160,7 +160,7 @@ class CheckFilesTest {
                 "new Thread().start();"
             })
     void otherWaysOutStayForbidden(String statement) throws Ungradable {
-        assertThat(failuresAfter(statement)).startsWith("Work.java:2: ").contains("may not");
+        assertThat(failuresAfter(statement)).startsWith("Work.java:2: ").contains("lists what your class may use");
         assertThat(outside).hasContent("untouched");
     }
 

@@ -120,10 +120,21 @@ class ImportedEffectsTest {
                 """)).contains("drawn [").hasLineCount(1);
     }
 
+    @Test
+    void aSubmissionSeesTheSameThreadInEachRun() throws Ungradable {
+        assertThat(failuresAfter("""
+                Thread self = Thread.currentThread();
+                assert (self + " " + self.threadId() + " " + self.getName()).equals("Thread[#1,main,5,main] 1 main");
+                self.interrupt();
+                try { Thread.sleep(1); assert false; } catch (InterruptedException e) { assert !self.isInterrupted(); }
+                self.interrupt();
+                """)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Tools.startThread();                           | Work.java:2: uses java.lang.Thread: a submission may not do that, even through Tools.java
-            new Store() {}.store(new StringWriter(), "");  | store(...): a submission may not
+            Tools.startThread();                           | Work.java:2: calls new Thread(): it serves to make a thread, and your code must not start threads. That also holds for Tools.java
+            new Store() {}.store(new StringWriter(), "");  | store(...): it writes the real time
             Tools.spin();                                  | too long and was stopped at Work.java:2
             Tools.fail();                                  | threw IllegalStateException: no (Work.java:2)
             """)

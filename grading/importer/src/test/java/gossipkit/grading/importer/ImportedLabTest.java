@@ -183,7 +183,7 @@ class ImportedLabTest {
     void theGateKeepsASubmissionFromTheTests(String statement) throws Ungradable {
         assertThat(failuresWith("return coins;", statement + " return coins;"))
                 .startsWith("Jar.java:5: ")
-                .contains("may not");
+                .contains("lists what your class may use");
     }
 
     @ParameterizedTest

@@ -4,6 +4,8 @@ import java.math.BigInteger;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.TextStyle;
 import java.time.temporal.TemporalField;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 
 /** The gate's deterministic replacements for JDK methods whose result depends on chance or on earlier callers. */
 public final class RepeatableCalls {
@@ -15,6 +17,13 @@ public final class RepeatableCalls {
     /** The JDK tests with random numbers. With a low certainty, the answer for some composite numbers is a coin toss. */
     public static boolean isProbablePrime(BigInteger number, int certainty) {
         return number.isProbablePrime(certainty <= 0 ? certainty : Math.max(certainty, CERTAINTY_MIN));
+    }
+
+    /** No seed determines the numbers of {@code SecureRandom}, so the default algorithm takes its place. */
+    public static RandomGeneratorFactory<RandomGenerator> of(String algorithm) {
+        return algorithm.equals("SecureRandom")
+                ? RandomGeneratorFactory.getDefault()
+                : RandomGeneratorFactory.of(algorithm);
     }
 
     /** Interns a copy. The JDK would return the argument itself to the first caller, which reveals who was first. */

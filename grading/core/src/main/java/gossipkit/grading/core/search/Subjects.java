@@ -168,8 +168,7 @@ public final class Subjects implements SubjectLoader {
             throw new Ungradable(
                     Verdict.FORBIDDEN,
                     compiled.name(),
-                    SubjectCompiler.listed(
-                            violations, one -> one.use() + ": " + one.category().because()));
+                    SubjectCompiler.listed(violations, one -> one.use() + ": " + one.because()));
         }
     }
 

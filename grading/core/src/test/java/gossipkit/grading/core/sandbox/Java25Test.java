@@ -195,6 +195,6 @@ class Java25Test {
         assertThat(tests.classes().get("gossipkit.exercise.swim.ATest"))
                 .asString(StandardCharsets.ISO_8859_1)
                 .contains("getLast", "calls IO.readln()")
-                .containsOnlyOnce("must not");
+                .containsOnlyOnce("no standard input");
     }
 }

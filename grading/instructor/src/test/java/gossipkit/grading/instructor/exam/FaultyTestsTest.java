@@ -107,7 +107,7 @@ class FaultyTestsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Mixed.java:5, test Mixed.ownGetter        | method getReplica(). A graded test cannot use
-            Mixed.java:6, test Mixed.thread           | must not use threads. Make the calls one after another
+            Mixed.java:6, test Mixed.thread           | must not start threads. Make the calls one after another
             Mixed.java:8, test Mixed.byAHelper        | your other classes in src/main
             Mixed.java:9, test Mixed.hidden           | remove the word private
             Mixed.java:10, test Mixed.returns         | make it void

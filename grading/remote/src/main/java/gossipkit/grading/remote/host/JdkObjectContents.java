@@ -39,7 +39,7 @@ final class JdkObjectContents {
      */
     private static final Pattern CLASSES_READ_BY_FIELD = Pattern.compile(
             "java\\.util\\.(?!Locale|Currency|Date|\\w*TimeZone|concurrent\\.locks|logging|regex\\.Pattern).*"
-                    + "|java\\.io\\..*|sun\\.nio\\.cs\\.Stream(En|De)coder|java\\.lang\\.ThreadLocal.*"
+                    + "|java\\.io\\..*|sun\\.nio\\.cs\\.Stream(En|De)coder|java\\.lang\\.(ThreadLocal|ScopedValue).*"
                     + "|java\\.text\\.(MessageFormat|ChoiceFormat|AttributedString|StringCharacterIterator)");
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {

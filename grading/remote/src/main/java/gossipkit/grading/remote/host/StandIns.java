@@ -8,6 +8,7 @@ import gossipkit.grading.remote.host.jdk.PrintingLogger;
 import gossipkit.grading.remote.host.jdk.RepeatableHashes;
 import gossipkit.grading.remote.host.jdk.RepeatableOrder;
 import gossipkit.grading.remote.host.jdk.SystemCalls;
+import gossipkit.grading.remote.host.jdk.ThreadCalls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ public final class StandIns {
     static final String SYSTEM = Type.getInternalName(SystemCalls.class);
 
     private static final String ORDERS = Type.getInternalName(RepeatableOrder.class);
+    private static final String THREADS = Type.getInternalName(ThreadCalls.class);
     private static final String OBJECT_TO_INT = "(Ljava/lang/Object;)I";
     private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
 
@@ -48,6 +50,14 @@ public final class StandIns {
     /** Factory methods, listed without their owners because a call can name any subclass. */
     private static final Set<String> PRESIZING_FACTORIES =
             Set.of("newHashMap(I)Ljava/util/HashMap;", "newHashSet(I)Ljava/util/HashSet;");
+
+    /** Methods of {@code Thread}, each with its replacement in {@link ThreadCalls}. */
+    private static final Map<String, String> THREAD_CALLS = Map.of(
+            "currentThread", "currentThread",
+            "interrupted", "interrupted",
+            "isAlive", "isAlive",
+            "threadId", "threadId",
+            "getId", "threadId");
 
     private StandIns() {}
 
@@ -88,6 +98,10 @@ public final class StandIns {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);
         if (name.equals("<init>") && SUBCLASSES.containsKey(owner)) {
             return Optional.of(code -> code.visitMethodInsn(opcode, subclassOf(owner), name, type, false));
+        }
+        if (owner.equals("java/lang/Thread") && THREAD_CALLS.containsKey(name)) {
+            String receiver = opcode == Opcodes.INVOKESTATIC ? "" : "Ljava/lang/Thread;";
+            return Optional.of(call(THREADS, THREAD_CALLS.get(name), "(" + receiver + type.substring(1)));
         }
         if (opcode != Opcodes.INVOKESTATIC) {
             return (name + type).equals("hashCode()I")

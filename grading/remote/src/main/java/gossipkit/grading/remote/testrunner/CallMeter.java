@@ -274,6 +274,8 @@ public final class CallMeter {
         stop(testOver);
         switchScope(null);
         SleepTimeout.endMethod();
+        // A submission may leave the thread interrupted.
+        Thread.interrupted();
         Steps.spendAll();
         TestThreads.others().forEach(Thread::interrupt);
         TestThreads.awaitIdle(THREADS_END_WITHIN);

@@ -128,10 +128,4 @@ public final class ImportedJdk {
             default -> value;
         };
     }
-
-    /** Allowed, because a collection needs it for {@code toArray(T[])}. */
-    @Replaces({"java/lang/Class.getComponentType", "java/lang/Class.componentType"})
-    public static Class<?> componentType(Class<?> type) {
-        return type.getComponentType();
-    }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Replaces;
 import gossipkit.grading.remote.host.SubmissionScope;
+import gossipkit.grading.remote.host.jdk.ThreadCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,7 +136,7 @@ public final class RepeatableJdk {
     @Replaces("java/util/concurrent/TimeUnit.sleep")
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         long nanos = unit.toNanos(Math.max(0, time));
-        if (Thread.interrupted()) {
+        if (ThreadCalls.interrupted()) {
             throw new InterruptedException("sleep interrupted");
         }
         if (!TestThreads.others().isEmpty()) {

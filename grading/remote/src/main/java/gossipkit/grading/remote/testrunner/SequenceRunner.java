@@ -139,6 +139,7 @@ final class SequenceRunner {
     private SequencePlayer newPlayer(PlaySettings settings, int position) {
         boolean reversed = position % 2 == 1;
         subject.resetLocale();
+        Thread.interrupted();
         RepeatableJdk.reset(position, CLOCK_SHIFT.multipliedBy(position % CLOCK_SHIFTS));
         CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
         new MemberJvm(reversed, () -> {}).enterAllThreads();

@@ -59,6 +59,8 @@ public final class TestHost {
         try {
             while (true) {
                 handle(frames.receive());
+                // An interrupt by a submission must not end this thread's wait for the next run.
+                Thread.interrupted();
             }
         } catch (EOFException e) {
             // The grader has no more tests.

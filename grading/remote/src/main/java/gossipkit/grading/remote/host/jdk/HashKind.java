@@ -67,8 +67,9 @@ enum HashKind {
     private static HashKind classify(Class<?> type, int depth) {
         Method hashCode = hashCodeOf(type);
         Class<?> declaring = hashCode.getDeclaringClass();
-        // The JDK's gatherers are records of lambdas.
+        // The JDK's gatherers are records of lambdas. Its scoped values draw their hash codes from one sequence.
         if (declaring == Object.class
+                || declaring == ScopedValue.class
                 || declaring == Enum.class
                 || declaring.getName().startsWith("java.util.stream.Gatherers$")) {
             return IDENTITY;

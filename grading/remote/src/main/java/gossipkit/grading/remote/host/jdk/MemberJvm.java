@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 
 /**
- * Simulates the JVM-wide state of one member: identity hash codes, iteration order and loggers. Checks run with the
- * usual order. With the reversed order, identity hash codes differ and unordered collections iterate backwards.
+ * Simulates the JVM-wide state of one member: identity hash codes, iteration order, loggers and the interrupt status.
+ * Checks run with the usual order. With the reversed order, identity hash codes differ and unordered collections iterate
+ * backwards.
  */
 public final class MemberJvm {
 
@@ -24,6 +27,8 @@ public final class MemberJvm {
     private final boolean reversed;
     private final Runnable onOrderRead;
     private final Map<String, PrintingLogger> loggers = new HashMap<>();
+    private final AtomicBoolean interruptStatus = new AtomicBoolean();
+    private volatile Thread testThread;
     private Map<Object, Integer> identities;
     private ElementRanking lastRanking = ElementRanking.NONE;
     private int identitiesIssued;
@@ -43,12 +48,22 @@ public final class MemberJvm {
 
     /** Makes the JDK stand-ins use this state on all threads until another enters, for tests that start threads. */
     public void enterAllThreads() {
+        testThread = Thread.currentThread();
         sharedByAllThreads = this;
     }
 
     static MemberJvm current() {
         MemberJvm shared = sharedByAllThreads;
         return shared != null ? shared : CURRENT.get();
+    }
+
+    /** The thread that runs a teacher's test, which may start others. Empty in any other run. */
+    Optional<Thread> testThread() {
+        return Optional.ofNullable(testThread);
+    }
+
+    AtomicBoolean interruptStatus() {
+        return interruptStatus;
     }
 
     Map<String, PrintingLogger> loggers() {
