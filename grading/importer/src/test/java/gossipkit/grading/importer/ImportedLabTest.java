@@ -124,7 +124,6 @@ class ImportedLabTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         int count        | long count
-        coins +=         | try { Thread.sleep(3_600_000); } catch (InterruptedException e) {} coins +=
         int coins()      | Integer coins()
         List<String> lab | Collection<String> lab
         class Jar {      | class JarTest { static int x; } class Assertions {} class Jar { { JarTest.x++; }

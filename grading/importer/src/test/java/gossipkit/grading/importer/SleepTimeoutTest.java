@@ -127,7 +127,7 @@ class SleepTimeoutTest {
                 }
                 """);
 
-        assertThat(lab.localOutcomes()).containsExactly(Outcome.PASSED, Outcome.TIMED_OUT);
+        assertThat(lab.localOutcomes()).containsExactly(Outcome.PASSED, Outcome.FAILED);
     }
 
     @Test

@@ -130,7 +130,7 @@ public final class Instrumentation {
                 .filter(exit -> exit == code.getLast()
                         || exit.getOpcode() >= Opcodes.IRETURN && exit.getOpcode() <= Opcodes.RETURN)
                 .forEach(exit ->
-                        code.insertBefore(exit, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "endMethod", "()V")));
+                        code.insertBefore(exit, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "leaveMethod", "()V")));
         code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beginMethod", "()V"));
     }
 

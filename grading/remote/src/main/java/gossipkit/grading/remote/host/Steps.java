@@ -98,7 +98,7 @@ public final class Steps {
     }
 
     /** Ends the call under way for that reason, even if it catches the result. The steps that it had left stay unspent. */
-    public static EndlessCall stop(EndlessCall reason) {
+    static EndlessCall stop(EndlessCall reason) {
         if (budget != UNLIMITED && spent == null) {
             spent = reason;
             budget -= left;

@@ -85,7 +85,13 @@ public final class CallMeter {
     }
 
     /** A test method calls this before it returns or throws. */
-    public static void endMethod() {
+    public static void leaveMethod() {
+        current.switchScope(null);
+        SleepTimeout.judgeMethod();
+    }
+
+    /** Ends the timeouts of a test method, if it has not left them itself. */
+    static void endMethod() {
         SleepTimeout.endMethod();
         current.switchScope(null);
     }

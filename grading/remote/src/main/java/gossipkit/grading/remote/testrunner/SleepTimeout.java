@@ -1,10 +1,9 @@
 package gossipkit.grading.remote.testrunner;
 
-import gossipkit.grading.remote.host.EndlessCall;
-import gossipkit.grading.remote.host.Steps;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.opentest4j.AssertionFailedError;
 
@@ -17,7 +16,7 @@ final class SleepTimeout {
 
     /** What the timeout covers, which decides how JUnit ends the code. */
     enum Kind {
-        /** A test method: the test fails, whatever it catches. */
+        /** A test method: the test fails at once, whatever it catches. */
         METHOD,
         /** The lambda of {@code assertTimeout}: it runs to its end, and then the assertion fails. */
         LAMBDA,
@@ -25,13 +24,13 @@ final class SleepTimeout {
         PREEMPTIVE_LAMBDA
     }
 
-    private static final String MESSAGE_START = "the timeout is ";
     private static final ThreadLocal<SleepTimeout> INNERMOST = new ThreadLocal<>();
 
     private final Kind kind;
     private final long timeoutNanos;
     private final SleepTimeout outer = INNERMOST.get();
     private Duration slept = Duration.ZERO;
+    private AssertionFailedError failure;
 
     private SleepTimeout(Kind kind, Duration timeout) {
         this.kind = kind;
@@ -50,6 +49,15 @@ final class SleepTimeout {
         INNERMOST.remove();
     }
 
+    /** Ends the method's timeout, and fails the test if it has slept for longer. */
+    static void judgeMethod() {
+        SleepTimeout own = INNERMOST.get();
+        endMethod();
+        if (own != null && own.isExceeded()) {
+            throw own.failure();
+        }
+    }
+
     /** Runs the lambda of an assertion. A test may catch the failure, as it may catch JUnit's. */
     static <T> T run(Kind kind, Duration timeout, ThrowingSupplier<T> work) throws Throwable {
         SleepTimeout own = new SleepTimeout(kind, timeout);
@@ -66,7 +74,7 @@ final class SleepTimeout {
         } finally {
             INNERMOST.set(own.outer);
         }
-        throw new AssertionFailedError(own.message());
+        throw own.failure();
     }
 
     /** How long this thread may still sleep before a timeout ends it. */
@@ -85,24 +93,15 @@ final class SleepTimeout {
         for (SleepTimeout timeout = INNERMOST.get(); timeout != null; timeout = timeout.outer) {
             long left = timeout.left();
             timeout.slept = timeout.slept.plusNanos(waited);
-            if (timeout.isExceeded() && timeout.kind == Kind.METHOD) {
-                EndlessCall stop = new EndlessCall(timeout.message());
-                CallMeter.stop(stop);
-                throw Steps.stop(stop);
-            }
-            if (timeout.isExceeded() && timeout.kind == Kind.PREEMPTIVE_LAMBDA) {
+            if (timeout.isExceeded() && timeout.kind != Kind.LAMBDA) {
                 preempting = timeout;
                 // The code around the assertion waits only until the deadline.
                 waited = left;
             }
         }
         if (preempting != null) {
-            throw new AssertionFailedError(preempting.message());
+            throw preempting.failure();
         }
-    }
-
-    static boolean hasCaused(EndlessCall stop) {
-        return stop.getMessage().startsWith(MESSAGE_START);
     }
 
     private long sleptNanos() {
@@ -117,11 +116,20 @@ final class SleepTimeout {
         return sleptNanos() > timeoutNanos;
     }
 
-    private String message() {
-        return String.format(
-                Locale.ROOT,
-                MESSAGE_START + "%,d ms, but the code sleeps for at least %,d ms",
-                TimeUnit.NANOSECONDS.toMillis(timeoutNanos),
-                TimeUnit.MILLISECONDS.convert(slept));
+    /** Made once, without the submission's frames: the report then names the test's line, and no crash. */
+    private AssertionFailedError failure() {
+        if (failure == null) {
+            failure = new AssertionFailedError(String.format(
+                    Locale.ROOT,
+                    "the timeout is %,d ms, but the code sleeps for at least %,d ms",
+                    TimeUnit.NANOSECONDS.toMillis(timeoutNanos),
+                    TimeUnit.MILLISECONDS.convert(slept)));
+            if (Thread.currentThread().getContextClassLoader() instanceof TestLoader loader) {
+                failure.setStackTrace(Stream.of(failure.getStackTrace())
+                        .filter(frame -> !loader.isOfSubmission(frame.getClassName()))
+                        .toArray(StackTraceElement[]::new));
+            }
+        }
+        return failure;
     }
 }

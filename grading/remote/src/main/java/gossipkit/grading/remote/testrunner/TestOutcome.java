@@ -116,8 +116,6 @@ final class TestOutcome implements TestExecutionListener {
             write(answer, TestProtocol.TRAPPED, trap.get().getMessage(), lineOf(trap.get()));
         } else if (message.startsWith(ForbiddenCall.BY_TEST)) {
             write(answer, TestProtocol.TRAPPED, message.substring(ForbiddenCall.BY_TEST.length()), line);
-        } else if (failure instanceof EndlessCall stop && SleepTimeout.hasCaused(stop)) {
-            write(answer, TestProtocol.FAILED, stop.getMessage(), line);
         } else if (failure instanceof EndlessCall) {
             write(answer, TestProtocol.STOPPED, TestProtocol.TOO_MANY_STEPS, line);
         } else if (failure != null) {
