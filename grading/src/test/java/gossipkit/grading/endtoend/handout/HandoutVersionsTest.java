@@ -23,8 +23,6 @@ class HandoutVersionsTest {
         ofKit.putAll(versionsIn("grading/parent/pom.xml"));
         Map<String, String> ofHandout = versionsIn("grading/src/handout/pom.xml");
         ofHandout.remove("grader.version");
-        // It only words a refusal, and must start on the Maven that it refuses.
-        ofHandout.remove("maven-enforcer-plugin");
 
         assertThat(ofHandout).containsKeys("gossipkit", "junit.version", "maven-surefire-plugin");
         assertThat(ofKit).containsAllEntriesOf(ofHandout);
