@@ -30,7 +30,7 @@ class RefusalCausesTest {
                         import java.util.concurrent.*;
                         class Toll {
                             static Future<?> last;
-                            static int of(Executor[] lanes, int axles) { return 4 * axles; }
+                            static int of(ExecutorService[] lanes, int axles) { return 4 * axles; }
                             static Future<?> later() { return null; }
                             static void quiet(Phaser gate) {}
                         }
@@ -48,7 +48,7 @@ class RefusalCausesTest {
 
         assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS))
                 .hasMessageContainingAll(
-                        "toll.call: Toll.java:4: the signature of of() has java.util.concurrent.Executor",
+                        "toll.call: Toll.java:4: the signature of of() has java.util.concurrent.ExecutorService",
                         "toll.field: Toll.java: the signature of the field last has java.util.concurrent.Future",
                         "toll.named: Toll.java:5: the signature of later()",
                         "Toll.java:6: the signature of quiet() has java.util.concurrent.Phaser")
