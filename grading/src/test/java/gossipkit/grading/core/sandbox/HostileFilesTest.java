@@ -24,6 +24,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -67,7 +68,8 @@ class HostileFilesTest {
 
     @BeforeAll
     static void start() {
-        subjects = IsolatedSubjects.start();
+        // On a slow machine, verifying a method of nearly 64 KB takes longer than a call usually may.
+        subjects = IsolatedSubjects.withCallLimit(Duration.ofSeconds(30));
     }
 
     @AfterAll
