@@ -29,6 +29,7 @@ class LargeTablesTest {
     private Path folder;
 
     @Test
+    @Tag("weekly")
     void aRosterMayHaveMillionsOfCells() throws Exception {
         String roster = table("Login" + ",Quiz".repeat(480), row -> "u" + row + ",1".repeat(480));
 

@@ -48,7 +48,7 @@ class EarlyFailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "process"})
-    @Tag("ci")
+    @Tag("weekly")
     void theLastFailureComesFirstAndStaticStateChangesNoByte(String isolation) throws IOException {
         folder.answerNothing();
         folder.edit(LAB, "implements Rumours \\{", "$0 static int calls;");

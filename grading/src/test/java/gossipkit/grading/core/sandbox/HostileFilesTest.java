@@ -286,6 +286,7 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {300, 4_000})
+    @Tag("weekly")
     void manyGenerations(int generations) throws IOException {
         submission("generations");
         String classes = IntStream.rangeClosed(1, generations)

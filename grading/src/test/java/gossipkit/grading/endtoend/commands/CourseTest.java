@@ -194,6 +194,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void hiddenChecksAndTheHandoutFollowTheJavaRelease() throws Exception {
         write(
                 "course/checks/versions/Last.java",

@@ -26,6 +26,7 @@ class HostileArchivesTest {
     private Path folder;
 
     @Test
+    @Tag("weekly")
     void theRestOfTheClassIsGradedWithAHeapOf256Megabytes() throws Exception {
         Path in = folder.resolve("class");
         new Subjects().find("solution:versions").files().forEach(new OutputFolder(in.resolve("right"))::write);

@@ -49,6 +49,7 @@ class OddSubmissionsTest {
     }
 
     @Test
+    @Tag("weekly")
     void whatCanBeGradedIsAndAllOthersAreToldWhatToDo() throws Exception {
         handInWhatCanBeGraded();
         handInWhatCannot();

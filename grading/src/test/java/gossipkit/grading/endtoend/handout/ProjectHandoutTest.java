@@ -175,6 +175,7 @@ class ProjectHandoutTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classroom50", "vpl"})
+    @Tag("weekly")
     void aPublicPackageHasNothingPrivate(String platform) throws Exception {
         teacher.kit(0, "package " + platform + " --lab ferry --out bundle --course course");
 

@@ -51,6 +51,7 @@ class HeldObjectsTest {
     }
 
     @Test
+    @Tag("weekly")
     void relaysThatAreRememberedBreakP8() throws Ungradable {
         String handle = "public List<GossipAction> handleMessage(Address from, GossipMessage message) {";
         String field = "private final List<GossipMessage> requests = new java.util.ArrayList<>();";

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Java21VariantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"swim", "broadcast", "sets"})
+    @Tag("weekly")
     void idiomaticJava21GetsAllPointsInBothIsolations(String lab) throws Ungradable {
         try (BothIsolations both = new BothIsolations()) {
             SubjectSources variant = both.find("src/test/resources/java21/" + lab);

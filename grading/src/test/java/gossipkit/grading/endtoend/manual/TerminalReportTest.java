@@ -33,6 +33,7 @@ class TerminalReportTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"mutant:no-indirect-probe", "mutant:unbounded-piggyback", "mutant:a-newcomer-shifts-the-turn"})
+    @Tag("weekly")
     void theLastRowsOfASampleAreEnoughToActOn(String mutant) throws Ungradable {
         GradeReport report = grade(subjects.load(mutant));
 

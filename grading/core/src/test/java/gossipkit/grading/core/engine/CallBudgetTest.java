@@ -48,6 +48,7 @@ class CallBudgetTest {
 
     @ParameterizedTest
     @MethodSource("labs")
+    @Tag("weekly")
     void aGradeStaysWithinTheCallsOfItsLab(Lab lab) throws Ungradable {
         Subjects subjects = new Subjects();
         try (LoadedSubject reference = subjects.load(subjects.reference(lab).sources())) {

@@ -127,6 +127,7 @@ class JqwikFeaturesTest {
     }
 
     @Test
+    @Tag("weekly")
     void aGradeIsTheSameLocallyAndInTheSandboxAndAssertionsBlameTheirRule() throws Ungradable {
         SubjectSources wrong = Code.NEVER_REPLACES.sources();
         try (IsolatedSubjects sandbox = IsolatedSubjects.start()) {

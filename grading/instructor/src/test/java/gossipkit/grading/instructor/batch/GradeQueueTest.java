@@ -148,6 +148,7 @@ class GradeQueueTest {
     }
 
     @Test
+    @Tag("weekly")
     void aBrokenWorkerSaysWhyAndLeavesItsJobsToABusyOne() throws Exception {
         handIn("wait");
         startWorker();
