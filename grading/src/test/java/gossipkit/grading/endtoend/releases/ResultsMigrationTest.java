@@ -71,6 +71,11 @@ class ResultsMigrationTest {
                 .filter(recorded -> Files.exists(recorded.release.file(recorded.zip)));
     }
 
+    static Stream<Recorded> ofOlderFormats() {
+        List<Release> ofTodaysFormat = Release.since("2.0.0").toList();
+        return ofBuiltInLabs().filter(recorded -> !ofTodaysFormat.contains(recorded.release));
+    }
+
     static Stream<Recorded> all() {
         Stream<Recorded> ofImportedLabs = Release.all()
                 .flatMap(release -> Stream.of(
@@ -104,7 +109,9 @@ class ResultsMigrationTest {
         Schemas.assertValid(out.resolve(MarkRecord.FILE));
         Schemas.assertValid(out.resolve(ResultsFormat.FILE));
         assertThat(UploadRecord.UPLOADS).filteredOn(before::containsKey).allMatch(new UploadRecord(out)::has);
-        if (before.containsKey(Gradebook.IMPORT)) {
+        if (before.containsKey(ResultsFormat.FILE)) {
+            assertThat(migrated).as("a folder of today's format").isEqualTo(before);
+        } else if (before.containsKey(Gradebook.IMPORT)) {
             Schemas.assertValid(out.resolve("exports.json"));
             assertThat(migrated).containsEntry("terms/earlier-gradebook.csv", before.get(Gradebook.IMPORT));
         }
@@ -112,7 +119,7 @@ class ResultsMigrationTest {
 
     /** A folder in place of a record's temporary file stops the migration at that record. */
     @ParameterizedTest
-    @MethodSource("ofBuiltInLabs")
+    @MethodSource("ofOlderFormats")
     void theNextRunFinishesAMigrationThatStoppedAtAnyWrite(Recorded recorded) throws IOException {
         Path whole = recorded.unpack(folder.resolve("whole"));
         Map<String, String> before = contents(whole);
