@@ -312,7 +312,8 @@ class OldCourseTest {
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
     @Test
     void clonesGetTheBetterOfTheirPunctualAndTheirLateMark() throws Exception {
-        unpackClones(Release.latest());
+        // The last release in which a late commit replaced a better one.
+        unpackClones(new Release("1.9.0"));
         Map<String, String> best = marksIn(recorded.resolve("late"));
         marksIn(recorded.resolve("at-deadline"))
                 .forEach((learner, mark) -> best.merge(
@@ -329,9 +330,10 @@ class OldCourseTest {
     void clonesGetTheSameMarksAtTheDeadlineExceptWithinTheGrace(Release release) throws Exception {
         unpackClones(release);
         Map<String, String> expected = marksIn(recorded.resolve("at-deadline"));
-        expected.put("Cy Young", "100.0");
+        boolean hadGrace = "100.0".equals(expected.put("Cy Young", "100.0"));
+        String change = hadGrace ? "differ from the last run: 0" : "Cy Young: .*the best accepted commit counts";
 
-        assertThat(regradeClones("at-deadline")).containsPattern("Cy Young: .*the best accepted commit counts");
+        assertThat(regradeClones("at-deadline")).containsPattern(change);
 
         assertThat(marksIn(folder.resolve("at-deadline"))).isEqualTo(expected);
     }
