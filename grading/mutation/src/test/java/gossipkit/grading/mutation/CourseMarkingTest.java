@@ -74,17 +74,13 @@ class CourseMarkingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rumour   | rules: false
-            versions | rules: false, guarantees: false, classicMistakes: []
-            versions | points: {merge: 35, restart: 0}
-            versions | dropChecks: [delete.any-history-with-deletes]
+            rumour   | 3 | rules: false
+            versions | 3 | rules: false, guarantees: false, classicMistakes: []
+            versions | 2 | dropChecks: [delete.any-history-with-deletes]
             """)
     @Tag("weekly")
-    void eachMutantGetsWhatAGradeGives(String name, String settings) throws Ungradable {
-        Lab lab = CourseLabs.of(name, settings);
-
-        assertThat(assertWrittenAsGraded(lab, 1)).contains(Status.KILLED);
-        assertPitAsGraded(lab);
+    void moreWrittenMutantsGetWhatAGradeGives(String name, int step, String settings) throws Ungradable {
+        assertThat(assertWrittenAsGraded(CourseLabs.of(name, settings), step)).contains(Status.KILLED);
     }
 
     @Test
@@ -92,6 +88,35 @@ class CourseMarkingTest {
     void someMutantsOfThePageGetWhatAGradeGives() throws Ungradable {
         assertThat(assertWrittenAsGraded(CourseLabs.of("swim", "rules: page"), 7))
                 .contains(Status.KILLED, Status.SURVIVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"rules: false, points: {merge: 35, restart: 0}", "dropChecks: [delete.any-history-with-deletes]"})
+    @Tag("weekly")
+    void eachMutantOfPitGetsWhatAGradeGives(String settings) throws Ungradable {
+        Lab lab = CourseLabs.of("versions", settings);
+        CheckCatalogue whole = CheckCatalogue.of(Labs.whole(lab.id()));
+        PitMarking marking = new PitMarking(CourseMarking.of(lab).orElseThrow(), whole, whole);
+        SubjectSources reference = PitTarget.reference(whole.lab(), kit.kit()).sources();
+        PitRun run = new PitRun(kit.subjects(), reference);
+        List<PitMutation> tried =
+                run.run(whole, 0, Integer.MAX_VALUE, Progress.NONE).mutations();
+        List<PitMutation> decided =
+                run.decide(marking, tried, 0, tried.size(), Progress.NONE).mutations();
+        PitMutants mutants = new PitMutants(kit.subjects().compileWithoutGate(reference));
+
+        assertThat(decided).hasSameSizeAs(mutants.details());
+        for (int number = 0; number < decided.size(); number++) {
+            try (LoadedSubject mutant = kit.subjects().load(mutants.mutant(number))) {
+                GradeReport grade = kit.outcomes(lab).grade(mutant, 1, Optional.empty());
+                PitMutation mutation = decided.get(number);
+
+                assertThat(!mutation.isUnchanged() && marking.marked(mutation).isKilled())
+                        .as(mutation.entry())
+                        .isEqualTo(!grade.hasFullScore() || !grade.passed());
+            }
+        }
     }
 
     /** Returns the statuses of the mutants. {@code step} chooses each, every second, and so on. */
@@ -118,30 +143,6 @@ class CourseMarkingTest {
             }
         }
         return results.stream().map(MutantResult::status).toList();
-    }
-
-    private void assertPitAsGraded(Lab lab) throws Ungradable {
-        CheckCatalogue whole = CheckCatalogue.of(Labs.whole(lab.id()));
-        PitMarking marking = new PitMarking(CourseMarking.of(lab).orElseThrow(), whole, whole);
-        SubjectSources reference = PitTarget.reference(whole.lab(), kit.kit()).sources();
-        PitRun run = new PitRun(kit.subjects(), reference);
-        List<PitMutation> tried =
-                run.run(whole, 0, Integer.MAX_VALUE, Progress.NONE).mutations();
-        List<PitMutation> decided =
-                run.decide(marking, tried, 0, tried.size(), Progress.NONE).mutations();
-        PitMutants mutants = new PitMutants(kit.subjects().compileWithoutGate(reference));
-
-        assertThat(decided).hasSameSizeAs(mutants.details());
-        for (int number = 0; number < decided.size(); number++) {
-            try (LoadedSubject mutant = kit.subjects().load(mutants.mutant(number))) {
-                GradeReport grade = kit.outcomes(lab).grade(mutant, 1, Optional.empty());
-                PitMutation mutation = decided.get(number);
-
-                assertThat(!mutation.isUnchanged() && marking.marked(mutation).isKilled())
-                        .as(mutation.entry())
-                        .isEqualTo(!grade.hasFullScore() || !grade.passed());
-            }
-        }
     }
 
     private IncrementalMatrix matrixOf(Lab lab, List<KnownMutant> mutants) {

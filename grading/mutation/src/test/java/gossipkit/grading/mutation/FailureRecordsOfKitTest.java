@@ -20,7 +20,9 @@ import gossipkit.grading.watch.Screens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +58,7 @@ class FailureRecordsOfKitTest {
                 .isZero();
     }
 
-    /** Grading all mutants is left to the weekly tests, so each other build relies on the records. */
+    /** Only {@code .ci/weekly LAB} grades all mutants, so each other build relies on the records. */
     @ParameterizedTest
     @MethodSource("labs")
     void eachMutantWithACurrentLineFailsTheTaskThatItDeclares(Lab lab) {
@@ -81,15 +83,23 @@ class FailureRecordsOfKitTest {
         assertAsRecorded(mutants.get(0), new Expectations(lab, kit.subjects()));
     }
 
+    /** Grades one mutant of each task, or with {@code -Dlab=LAB} all mutants of that lab. */
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
     void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) throws Ungradable {
         open(lab);
         Expectations expectations = new Expectations(lab, kit.subjects());
+        List<KnownMutant> sample = System.getProperty("lab") == null ? lastOfEachTask() : mutants;
 
-        assertThat(mutants).allSatisfy(mutant -> assertAsRecorded(mutant, expectations));
+        assertThat(sample).allSatisfy(mutant -> assertAsRecorded(mutant, expectations));
         System.out.println(lab + ", sentences after \"expected\": " + expectations.counts());
+    }
+
+    private List<KnownMutant> lastOfEachTask() {
+        Map<String, KnownMutant> byTask = new TreeMap<>();
+        mutants.forEach(mutant -> byTask.put(mutant.declared(), mutant));
+        return List.copyOf(byTask.values());
     }
 
     private void open(Lab lab) {

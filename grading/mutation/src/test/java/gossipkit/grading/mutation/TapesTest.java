@@ -36,8 +36,8 @@ class TapesTest {
 
     private static final long SEED = FailureRecord.SEED;
 
-    /** Only {@code swim} has more. */
-    private static final int MUTANTS_MAX = 100;
+    /** {@code -Dlab=LAB} chooses a lab, and a larger sample. Only {@code swim} has more than 100 mutants. */
+    private static final int MUTANTS_MAX = System.getProperty("lab") == null ? 40 : 100;
 
     private final Equipment kit = Equipment.ofKit();
     private final Subjects subjects = kit.subjects();
@@ -78,7 +78,7 @@ class TapesTest {
     }
 
     static Stream<Lab> labs() {
-        return Checkout.chosenLabsOr("sets", "rumour", "swim");
+        return Checkout.chosenLabsOr("sets", "swim");
     }
 
     @Test

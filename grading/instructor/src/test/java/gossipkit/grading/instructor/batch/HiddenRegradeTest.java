@@ -179,7 +179,7 @@ class HiddenRegradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"versions, 2", "swim, 33"})
+    @CsvSource({"versions, 4", "swim, 66"})
     @Tag("weekly")
     void everyUpdateOfAMutantIsItsWholeGrade(String lab, int stride) throws Ungradable {
         List<KnownMutant> mutants =

@@ -48,7 +48,7 @@ class QueueKitTest {
 
     @Test
     @Tag("weekly")
-    void aWorkerElsewhereGradesAsTheBatchItselfDoes() throws Exception {
+    void aWorkerElsewhereGradesAsABatchWithoutADatabaseDoes() throws Exception {
         try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
             String url = server.getJdbcUrl("postgres", "postgres");
             Process worker = kit("worker", "--queue", url, "--jobs", "1");
@@ -72,13 +72,15 @@ class QueueKitTest {
             assertThat(said.lines()).containsExactly("", "kit: stopped after 2 grades");
         }
         List<String> there = results(folder.resolve("homework-grades"));
-        Process here = kit(
+        Process here = kitWithoutADatabase(
                 "batch",
                 submissions.toString(),
                 "--no-mutants",
                 "--out",
                 folder.resolve("here").toString());
         assertThat(here.waitFor()).isZero();
+        assertThat(text(here)).startsWith("2 submissions: ");
+        assertThat(here.errorReader().lines()).isEmpty();
         assertThat(results(folder.resolve("here"))).isEqualTo(there).hasSizeGreaterThan(8);
     }
 
@@ -143,22 +145,6 @@ class QueueKitTest {
     }
 
     @Test
-    @Tag("weekly")
-    void withoutAQueueNobodyNeedsADatabase() throws Exception {
-        String classPath = Stream.of(System.getProperty("java.class.path").split(System.getProperty("path.separator")))
-                .filter(entry -> !entry.matches(".*(db-scheduler|HikariCP|postgres).*"))
-                .collect(Collectors.joining(System.getProperty("path.separator")));
-        List<String> command = command("batch", submissions.toString(), "--no-mutants");
-        command.set(command.indexOf("-cp") + 1, classPath);
-
-        Process batch = new ProcessBuilder(command).start();
-
-        assertThat(batch.waitFor()).isZero();
-        assertThat(text(batch)).startsWith("2 submissions: ");
-        assertThat(batch.errorReader().lines()).isEmpty();
-    }
-
-    @Test
     @Tag("ci")
     void misuseIsOneLineAndStatusTwo() throws Exception {
         assertMisuse("--queue JDBC-URL is missing", "worker");
@@ -194,6 +180,15 @@ class QueueKitTest {
 
     private static Process kit(String... arguments) throws IOException {
         return new ProcessBuilder(command(arguments)).start();
+    }
+
+    private static Process kitWithoutADatabase(String... arguments) throws IOException {
+        String classPath = Stream.of(System.getProperty("java.class.path").split(System.getProperty("path.separator")))
+                .filter(entry -> !entry.matches(".*(db-scheduler|HikariCP|postgres).*"))
+                .collect(Collectors.joining(System.getProperty("path.separator")));
+        List<String> command = command(arguments);
+        command.set(command.indexOf("-cp") + 1, classPath);
+        return new ProcessBuilder(command).start();
     }
 
     private static String text(Process process) throws IOException {

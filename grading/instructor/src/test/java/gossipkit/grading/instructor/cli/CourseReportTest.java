@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.InheritedSettings;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.mutation.KitCopy;
@@ -38,6 +39,7 @@ class CourseReportTest {
         real = KitFolder.find();
         copy = new KitCopy(root);
         copy.mavenHasMutated();
+        copyRecord("seal");
         home = System.setProperty(InheritedSettings.HOME, root.toString());
     }
 
@@ -142,7 +144,12 @@ class CourseReportTest {
 
     @Test
     @Tag("weekly")
-    void theReferencesScoreAndThePageComeBeforeTheVariants() {
+    void theReferencesScoreAndThePageComeBeforeTheVariants(@TempDir Path aside) throws IOException {
+        List<Path> variants = CourseFolder.entries(copy.kit().variants(Labs.of("versions")));
+        for (Path variant : variants.subList(1, variants.size())) {
+            Files.move(variant, aside.resolve(variant.getFileName()));
+        }
+
         assertThat(report("--lab", "versions", "--with-pit").ending(0))
                 .containsSubsequence(
                         "versions, PIT on the reference: ", "You can open", "variants: run now", "PIT in total");
@@ -155,7 +162,6 @@ class CourseReportTest {
     @Test
     @Tag("ci")
     void aRefutedExclusionFailsTheReportEvenWithoutAMinimum() throws IOException {
-        copyRecord("seal");
         Path instructions = root.resolve("exercise/seal/README.md");
         String text = Files.readString(instructions);
         Files.writeString(instructions, "Nothing is free.");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -31,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -62,13 +64,12 @@ class VivaTest {
         isolated.close();
     }
 
-    static List<Lab> labsWithAViva() {
-        return Labs.all().stream()
-                .filter(lab -> !Examiner.scenes(lab).isEmpty())
-                .toList();
+    /** {@code -Dlab=LAB} chooses another lab than the flagship. */
+    static Stream<Lab> labsWithAViva() {
+        return Checkout.chosenLabsOr("swim").filter(lab -> !Examiner.scenes(lab).isEmpty());
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labsWithAViva")
     @Tag("weekly")
     void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(Lab lab) throws Ungradable {

@@ -44,7 +44,7 @@ class VerificationTest {
 
     static void assertKeepsItsPromises(Lab lab) {
         KitFolder kit = KitFolder.find();
-        // FailureRecordsOfKitTest grades all mutants. Verification asks more only of classic and bonus mutants.
+        // FailureRecordsOfKitTest covers all mutants. Verification asks more only of classic and bonus mutants.
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list()).stream()
                 .filter(mutant -> mutant.origin().equals("sheet")
                         || mutant.bonus()
