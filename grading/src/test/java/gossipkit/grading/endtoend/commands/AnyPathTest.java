@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The real script and the real processes, where no path is plain ASCII. */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class AnyPathTest {
 

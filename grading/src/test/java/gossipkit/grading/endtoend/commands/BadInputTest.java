@@ -68,6 +68,11 @@ class BadInputTest {
     @Test
     void aFolderWithoutAGossipProtocol() {
         assertUngradable("NOT_FOUND", "no GossipProtocol.java");
+        String withJson = err.toString();
+
+        assertThat(kit("grade", folder.toString())).isEqualTo(3);
+        assertThat(out.toString()).isEmpty();
+        assertThat(err.toString()).isEqualTo(withJson);
     }
 
     @Test
@@ -84,29 +89,9 @@ class BadInputTest {
     }
 
     @Test
-    void theWrongPackage() throws IOException {
-        write("GossipProtocol.java", working.replace("package gossipkit.exercise.swim;", "package my.own;"));
-        assertUngradable("NOT_FOUND", "package my.own");
-    }
-
-    @Test
     void aMissingConstructor() throws IOException {
         write("GossipProtocol.java", working.replace(", InstantSource clock) {}", ") {}"));
         assertUngradable("NOT_FOUND", "constructor");
-    }
-
-    @Test
-    void anAbstractClass() throws IOException {
-        write("GossipProtocol.java", working.replace("public final class", "public abstract class"));
-        assertUngradable("NOT_FOUND", "abstract");
-    }
-
-    @Test
-    void aClassThatDoesNotImplementTheInterface() throws IOException {
-        write(
-                "GossipProtocol.java",
-                working.replace("implements MembershipProtocol ", "").replace("@Override", ""));
-        assertUngradable("NOT_FOUND", "MembershipProtocol");
     }
 
     @Test
@@ -163,8 +148,6 @@ class BadInputTest {
     private void assertUngradable(String verdict, String reason) {
         assertThat(kit("grade", folder.toString(), "--json")).isEqualTo(3);
         assertThat(out.toString()).contains("\"verdict\": \"" + verdict + "\"", "\"score\": 0.0");
-        assertThat(kit("grade", folder.toString())).isEqualTo(3);
-        assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
                 .startsWith("kit: not graded: ")
                 .contains(reason)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -26,7 +26,7 @@ import picocli.CommandLine;
 @Tag("ci")
 class BatchKitTest {
 
-    private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");
+    private static final Path DO_NOTHING = Path.of("../mutants/trivial/versions/do-nothing/VersionedRegister.java");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -46,7 +46,8 @@ class BatchKitTest {
         Path alice = Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");
 
-        assertThat(kit("batch", submissions.toString(), "--no-mutants")).isZero();
+        assertThat(kit("batch", submissions.toString(), "--lab=versions", "--no-mutants"))
+                .isZero();
 
         assertThat(err.toString()).isEmpty();
         assertThat(out.toString())
@@ -56,13 +57,13 @@ class BatchKitTest {
         Path reports = folder.resolve("homework-grades/reports");
         assertThat(reports.resolve("bob.java/report.txt"))
                 .content()
-                .contains("it does not compile", "GossipProtocol.java:1");
+                .contains("it does not compile", "VersionedRegister.java:1");
         kit("grade", alice.toString(), "--json");
         assertThat(reports.resolve("alice.java/report.json")).hasContent(out.toString());
         assertThat(reports.resolve("alice.java/report.txt"))
                 .content()
                 .as("what alice types at home")
-                .containsPattern("grading/kit replay \\S+ exercise\n")
+                .containsPattern("grading/kit replay \\S+ versions\n")
                 .doesNotContain(submissions.toString());
     }
 
@@ -91,7 +92,7 @@ class BatchKitTest {
     @Tag("weekly")
     void theClassReportNamesTheMutantThatASubmissionIs() throws Exception {
         KnownMutant mutant =
-                KnownMutants.of(Swim.LAB, Equipment.ofKit().mutants().get()).get(0);
+                KnownMutants.of(Labs.of("versions"), Equipment.ofKit().mutants().get()).get(0);
         Path bob = Files.createDirectory(submissions.resolve("bob"));
         for (var file : new Subjects().find(mutant.argument()).files().entrySet()) {
             Files.writeString(bob.resolve(file.getKey()), file.getValue());

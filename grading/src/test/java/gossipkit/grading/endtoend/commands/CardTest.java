@@ -273,24 +273,25 @@ class CardTest {
     @Test
     @Tag("weekly")
     void isProvenByGradingWhatItNames() {
-        KnownMutant first = MUTANTS.get(0);
+        Lab lab = Labs.of("versions");
+        KnownMutant first = new KnownMutants(KIT).known("a-delete-answers-nothing-new");
         KnownMutant elsewhere =
-                new KnownMutant(Swim.LAB, first.id(), first.title(), first.rule(), first.origin(), "leave", "", "");
-        List<KnownMutant> mutants = List.of(elsewhere, MUTANTS.get(1));
+                new KnownMutant(lab, first.id(), first.title(), first.rule(), first.origin(), "compare", "", "");
+        List<KnownMutant> mutants = List.of(elsewhere, new KnownMutants(KIT).known("a-merge-never-removes"));
         List<Finding> findings = new ArrayList<>();
 
         boolean kept = new CardVerification(
-                        KIT, mutants, new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly()))
-                .run(Card.of(KIT, Swim.LAB, mutants), findings::add, Progress.NONE);
+                        KIT, mutants, new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly()))
+                .run(Card.of(KIT, lab, mutants), findings::add, Progress.NONE);
 
         assertThat(kept).isFalse();
         assertThat(findings)
                 .containsExactly(
                         new Finding("the card names this kit's tasks, points and mutants", true, "2 mutants"),
-                        new Finding("what the card expects to pass passes", true, "6 subjects"),
+                        new Finding("what the card expects to pass passes", true, "4 subjects"),
                         new Finding(
                                 "what the card expects to fail fails, where it says",
                                 false,
-                                "mutant:no-indirect-probe does not fail leave: KILLED"));
+                                "mutant:a-delete-answers-nothing-new does not fail compare: KILLED"));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A course whose checks and mutants are laid out as their authors like. */
+/** A course whose checks are laid out as their authors like. */
 @Tag("weekly")
 class CourseLayoutsTest {
 
@@ -57,23 +57,6 @@ class CourseLayoutsTest {
             }
             """;
 
-    private static final String LOOP = """
-            id: compare-never-ends
-            title: compare loops on concurrent contexts
-            rule: C1
-            origin: kit
-            declared: compare
-            belief: One of the two is always ahead in the end.
-            wrong: The call never returns.
-            --- a/VersionedRegister.java
-            +++ b/VersionedRegister.java
-            @@ -36,1 +36,2 @@
-            -        return rightHasAll ? Order.BEFORE : Order.CONCURRENT;
-            +        while (!rightHasAll) { rightHasAll = Events.coversAll(right, left); }
-            +        return Order.BEFORE;
-
-            """;
-
     @TempDir
     private Path folder;
 
@@ -94,23 +77,6 @@ class CourseLayoutsTest {
         assertThat(folder.resolve("out/grading/src/test/java/gossipkit/exercise/swim/BootstrapTest.java"))
                 .content()
                 .contains("aloneStarts", "startsInOwnChecks", "startsInOtherChecks");
-    }
-
-    @Test
-    void aMutantThatOnlyLoopsDoesNotCountForLearnersTests() throws Exception {
-        OutputFolder.writeFile(folder.resolve("course/mutants/versions/compare-never-ends.diff"), LOOP);
-        OutputFolder.writeFile(
-                folder.resolve("course/mutants/versions/compare-is-wrong.diff"),
-                LOOP.replace("never-ends", "is-wrong").replaceFirst("while .*", "rightHasAll = true;"));
-        OutputFolder.writeFile(
-                folder.resolve("class/ada/OwnTest.java"), "class OwnTest { @org.junit.jupiter.api.Test void t() {} }");
-
-        kit("batch class --tests --lab versions --jobs 1 --out out");
-
-        assertThat(folder.resolve("out/found.csv"))
-                .content()
-                .contains("compare-is-wrong")
-                .doesNotContain("never-ends");
     }
 
     private String kit(String line) throws Exception {

@@ -39,11 +39,18 @@ class CourseMatrixTest {
     private Path folder;
 
     @Test
-    void theMatrixIsThatOfARunFromNothingAlsoAfterTheCheckIsWeakened() throws Exception {
+    void theMatrixIsThatOfARunFromNothingAfterOneOfTwoChecksIsWeakened() throws Exception {
         KitRun.of("course", "new", folder.resolve("course")).ending(0);
+        OutputFolder.writeFile(
+                folder.resolve("course/checks/versions/TwinChecks.java"),
+                CHECK.formatted(2).replace("Sibling", "Twin").replace("blindWritesAreKept", "bothValuesStay"));
 
         assertThat(reportDemanding(2)).contains("from the record with the course's checks");
         assertThat(reportDemanding(0)).contains("no longer killed by conflict.blind-writes-are-kept");
+
+        kit("mutants");
+        assertThat(folder.resolve("report/mutants.json"))
+                .hasSameTextualContentAs(folder.resolve("mutants/mutants-versions.json"));
     }
 
     @Test
@@ -87,11 +94,7 @@ class CourseMatrixTest {
 
     private String reportDemanding(int values) throws Exception {
         OutputFolder.writeFile(folder.resolve("course/checks/versions/SiblingChecks.java"), CHECK.formatted(values));
-        String screen = kit("report");
-        kit("mutants");
-        assertThat(folder.resolve("report/mutants.json"))
-                .hasSameTextualContentAs(folder.resolve("mutants/mutants-versions.json"));
-        return screen;
+        return kit("report");
     }
 
     private String kit(String command) throws Exception {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
@@ -19,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +26,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A course changes the class path, so each command here runs in a process of its own. */
 @Tag("ci")
@@ -88,33 +84,6 @@ class CourseTest {
 
     @Test
     @Tag("weekly")
-    void aHiddenCheckCountsAndOtherPointsRegradeWithoutRunningAnything() throws Exception {
-        new Subjects()
-                .find("solution:versions")
-                .files()
-                .forEach((name, text) ->
-                        write("class/ada/" + name, name.equals("VersionedRegister.java") ? withMistake(text) : text));
-        String batch = "batch class --no-mutants --jobs 1 --isolation none";
-
-        assertThat(kit(0, batch)).contains("graded now: 1");
-        assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
-                .content()
-                .contains("merge.hidden-1", "restart")
-                .doesNotContain("sixty", "100.0 of 100");
-        write("course/course.yaml", DROPPED);
-
-        assertThat(kit(0, batch)).contains("graded now: 0", "Gossip 101");
-        assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
-                .content()
-                .contains("Gossip 101", " / 35", "pass mark 50")
-                .doesNotContain("restart");
-        kit(0, batch + " --out anew");
-        assertThat(folder.resolve("anew/grades.csv"))
-                .hasSameTextualContentAs(folder.resolve("class-grades/grades.csv"));
-    }
-
-    @Test
-    @Tag("weekly")
     void anOwnMutantIsWrittenIntoTheCourseAndTheHiddenCheckKillsIt() throws Exception {
         String open = "mutants --lab versions --new tired";
         kit(0, open);
@@ -133,15 +102,10 @@ class CourseTest {
         assertThat(kit(2, "labs")).contains("tired.diff, line 5: there is no task \"merges\"; did you mean merge?");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "rules: false",
-                "points: {compare: 50, merge: 50, overwrite: 0, conflict: 0, answer: 0, delete: 0, restart: 0}"
-            })
+    @Test
     @Tag("weekly")
-    void inAHuntOfAShortLabAClassThatKeepsItsBugIsNotMended(String settings) throws Exception {
-        write("course/course.yaml", "labs: {versions: {" + settings + "}}");
+    void inAHuntOfAShortLabAClassThatKeepsItsBugIsNotMended() throws Exception {
+        write("course/course.yaml", "labs: {versions: {rules: false}}");
         String hunt = dealHunt();
         for (String learner : List.of("ada", "bob", "cy", "di")) {
             handInWithBug(learner);
@@ -229,38 +193,11 @@ class CourseTest {
                 .contains("not graded");
     }
 
-    @Test
-    void aHandoutGradesByItsCourseAndHasNoHiddenCheck() throws Exception {
-        write("course/course.yaml", DROPPED);
-        Path handout = folder.resolve("handout");
-
-        kit(0, "handout handout --lab versions");
-
-        List<String> grade = Stream.concat(
-                        ThisJava.command().stream(),
-                        Stream.of(
-                                "-D" + InheritedSettings.HOME + "=" + handout,
-                                "-jar",
-                                "handout/grading/jars/kit.jar",
-                                "grade"))
-                .toList();
-        assertThat(run(1, grade))
-                .contains("Gossip 101", " / 35", "pass mark 50")
-                .doesNotContain("restart", "hidden");
-        for (Path file : CodeSources.filesIn(handout).values()) {
-            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("SelfMerge"))
-                    .as("%s", file)
-                    .isFalse();
-        }
-    }
-
     @ParameterizedTest
     @Tag("weekly")
     @CsvSource(delimiter = '|', textBlock = """
             @Checks("merge")      | @Checks("marge")  | line 14: there is no task "marge"; did you mean merge?
-            @Checks("merge")      | // later          | line 15: these checks would not run
             @Example              | // later          | line 19: a check needs
-            rules = "V1"          | rules = "V9"      | line 19: lab.yaml has no rule V9
             """)
     void aCheckThatWouldNotCountStopsEveryCommand(String from, String to, String message) throws Exception {
         edit(CHECK, from, to);

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Tests as learners hand them in: with labels, with rows in files, and beside the tests of other labs. */
-@Tag("ci")
+@Tag("weekly")
 class EverydayTestsTest {
 
     private static final String HEAD =
@@ -169,7 +169,6 @@ class EverydayTestsTest {
     }
 
     @Test
-    @Tag("weekly")
     void theTestsOfOtherLabsCountTowardsNoLimit() throws Exception {
         writeMixed("many", Limits.TESTS + 1);
 

@@ -47,7 +47,8 @@ class ImportedMutantsTest {
                 """);
 
         kit(0, "lab import post in");
-        kit(0, "report --lab post --out report --with-pit --suggest");
+        assertThat(kit(0, "report --lab post --out report --with-pit --suggest"))
+                .contains("no written mutants");
 
         assertThat(textIn("course/labs/post/mutants")).contains("n > 100", "n > 200", "n > 300");
         assertThat(textIn("report/suggested")).contains("due(100)", "due(200)", "due(300)");

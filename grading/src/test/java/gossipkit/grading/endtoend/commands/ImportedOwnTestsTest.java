@@ -3,12 +3,10 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.endtoend.install.Machine;
-import gossipkit.grading.instructor.authoring.KitProcess;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -204,23 +202,6 @@ class ImportedOwnTestsTest {
                 .doesNotContain("4 of 4");
     }
 
-    @Test
-    @Tag("weekly")
-    void pitsSurvivorsCanBeExcluded() throws Exception {
-        assertThat(kit(0, "report --lab post --with-pit --out report")).contains("no written mutants");
-        Path page = folder.resolve("report/report.md");
-        String survivor = Files.readAllLines(page).stream()
-                .filter(line -> line.contains("Stamp.untested"))
-                .findFirst()
-                .orElseThrow()
-                .split("PIT: `|`$")[1];
-
-        write("course/labs/post/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
-        kit(0, "report --lab post --out report");
-
-        assertThat(Files.readString(page)).doesNotContain("PIT: `" + survivor);
-    }
-
     private static void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
@@ -232,9 +213,6 @@ class ImportedOwnTestsTest {
     }
 
     private static String kit(int exitCode, String line) throws Exception {
-        ProcessBuilder builder =
-                new ProcessBuilder(KitProcess.command(List.of(), List.of((line + " --course course").split(" "))));
-        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-        return Machine.outputOf(builder.directory(folder.toFile()), exitCode);
+        return new WorkingFolder(folder).kit(exitCode, line + " --course course");
     }
 }

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Learners' tests in a lab with Mockito: its ordinary use earns points, and it is no way around the gate. */
-@Tag("ci")
+@Tag("weekly")
 class MockingTestsTest {
 
     private static final String HEAD = """

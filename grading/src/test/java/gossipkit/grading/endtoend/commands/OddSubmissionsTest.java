@@ -132,7 +132,7 @@ class OddSubmissionsTest {
         int status = Kit.commandLine(Equipment.ofKit())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
-                .execute("batch", submissions.toString(), "--no-mutants", "--jobs", "1");
+                .execute("batch", submissions.toString(), "--no-mutants", "--jobs", "1", "--isolation", "none");
         assertThat(status).as(err.toString()).isZero();
         return out.toString();
     }

@@ -159,16 +159,11 @@ class OutputsTest {
     }
 
     @Test
-    void aHandoutIsForTheCoursesOnlyLab() throws Exception {
-        WorkingFolder teacher = new WorkingFolder(folder);
+    void aHandoutOfACourseWithTwoLabsAsksWhichAreMeant() throws Exception {
         write("course/course.yaml", "labs: {sets: {passMark: 60}, seal: {passMark: 60}}");
-        assertThat(teacher.kit(2, "handout out --course course")).contains("--lab with one or more of seal, sets");
 
-        write("course/course.yaml", "labs: {versions: {passMark: 60}}");
-        teacher.kit(0, "handout out --course course");
-
-        assertThat(folder.resolve("out/exercise/versions")).exists();
-        assertThat(folder.resolve("out/exercise/swim")).doesNotExist();
+        assertThat(new WorkingFolder(folder).kit(2, "handout out --course course"))
+                .contains("--lab with one or more of seal, sets");
     }
 
     @Test

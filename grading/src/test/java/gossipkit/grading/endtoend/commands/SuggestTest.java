@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A teacher asks for the missing tests of an imported lab, and adopts them. */
-@Tag("ci")
+@Tag("weekly")
 class SuggestTest {
 
     private static final String STAMP = """
@@ -111,7 +111,6 @@ class SuggestTest {
     }
 
     @Test
-    @Tag("weekly")
     void aDisputedTestChangesMarksOnlyWhenTheTeacherEnablesIt() throws Exception {
         String tests = Files.readString(folder.resolve("report/suggested/post/StampSuggestedTest.java"))
                 .replace("public class", "@gossipkit.tests.Checks(\"stamp\") public class");
@@ -139,7 +138,6 @@ class SuggestTest {
     }
 
     @Test
-    @Tag("weekly")
     void aBuiltInLabNeedsNoSuggestions() throws Exception {
         assertThat(kit(0, "report --lab versions --suggest --out built-in")).contains("generated already");
         assertThat(folder.resolve("built-in/suggested")).doesNotExist();

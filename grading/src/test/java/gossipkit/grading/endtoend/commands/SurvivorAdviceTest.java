@@ -4,22 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
-import gossipkit.grading.endtoend.install.Machine;
-import gossipkit.grading.instructor.authoring.KitProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("weekly")
 class SurvivorAdviceTest {
 
     @TempDir
     private Path folder;
 
     @Test
-    void eachRealSurvivorIsPrintedOnceAndOnlyATestThatReachesItIsAdvised() throws Exception {
+    void eachRealSurvivorIsPrintedOnceWithATestThatReachesItAndCanBeExcluded() throws Exception {
         write("course.yaml", "");
         write("labs/safe/lab.yaml", """
                 id: safe
@@ -52,11 +51,8 @@ class SurvivorAdviceTest {
                 Safe.main | * | *
                     A demo.
                 """);
-        List<String> words = List.of("report", "--lab", "safe", "--with-pit", "--course", "course", "--out", "out");
-        ProcessBuilder kit = new ProcessBuilder(KitProcess.command(List.of(), words));
-        kit.environment().put("XDG_CACHE_HOME", WorkingFolder.CACHE.toString());
 
-        String screen = Machine.outputOf(kit.directory(folder.toFile()), 0);
+        String screen = report(" --with-pit");
 
         assertThat(screen)
                 .containsOnlyOnce("coins <= 70")
@@ -67,6 +63,21 @@ class SurvivorAdviceTest {
                 .content()
                 .containsOnlyOnce("Start from the check")
                 .containsPattern("Start from the check .*SafeTest.size");
+
+        Path page = folder.resolve("out/report.md");
+        String survivor = Files.readAllLines(page).stream()
+                .filter(line -> line.contains("Safe.untested"))
+                .findFirst()
+                .orElseThrow()
+                .split("PIT: `|`$")[1];
+        write("labs/safe/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
+        report("");
+
+        assertThat(Files.readString(page)).doesNotContain("PIT: `" + survivor);
+    }
+
+    private String report(String options) throws Exception {
+        return new WorkingFolder(folder).kit(0, "report --lab safe --course course --out out" + options);
     }
 
     private void write(String path, String text) {

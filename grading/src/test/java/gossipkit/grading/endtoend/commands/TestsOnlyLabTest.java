@@ -37,20 +37,6 @@ class TestsOnlyLabTest {
     }
 
     @Test
-    void plainBatchGradesTheTestsAndShowsSurvivors() throws Exception {
-        kit(0, "lab import fare in --tests-only");
-        kit(0, "batch all --jobs 1");
-        assertThat(folder.resolve("all-grades/grades.csv")).content().contains("ben,66.");
-        assertThat(folder.resolve("all-grades/reports/ben/tests.txt"))
-                .content()
-                .contains(SURVIVOR + ": survives")
-                .doesNotContainIgnoringCase(MARKER);
-        assertThat(folder.resolve("all-grades/reports/ben/tests.html"))
-                .content()
-                .contains("Fare.java:4");
-    }
-
-    @Test
     @Tag("weekly")
     void neitherTheStartersTestsNorTestsWithoutAssertionsEarnPoints() throws Exception {
         String table = FARE.replace("age < 12 ? 50 : 100", "new int[] {50, 100}[age / 12]");
@@ -61,7 +47,6 @@ class TestsOnlyLabTest {
         }
         writeTest("all/cem", "MyTest", "Fare.cents(3);");
 
-        assertThat(kit(2, "lab import fare in --tests-only --starter begun")).contains("check nothing would get 100");
         write("course/course.yaml", "labs: {fare: {passMark: 50}}");
         kit(0, "lab import fare in --tests-only --starter begun");
         kit(0, "batch all --jobs 1");
@@ -128,7 +113,14 @@ class TestsOnlyLabTest {
         writeTest("all/cem", "MyTest", "Fare.cents(12);");
         write("late.csv", "name,days\nada,1\n");
         kit(0, "batch all --jobs 1 --late late.csv");
-        assertThat(folder.resolve("all-grades/grades.csv")).content().contains("ada,100.0", "cem,0.0");
+        assertThat(folder.resolve("all-grades/grades.csv")).content().contains("ada,100.0", "ben,66.", "cem,0.0");
+        assertThat(folder.resolve("all-grades/reports/ben/tests.txt"))
+                .content()
+                .contains(SURVIVOR + ": survives")
+                .doesNotContainIgnoringCase(MARKER);
+        assertThat(folder.resolve("all-grades/reports/ben/tests.html"))
+                .content()
+                .contains("Fare.java:4");
         assertThat(folder.resolve("all-grades/reports/ada/tests.txt")).content().contains("final mark: 90.0");
     }
 

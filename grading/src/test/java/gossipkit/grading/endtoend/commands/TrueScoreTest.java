@@ -67,6 +67,7 @@ class TrueScoreTest {
     }
 
     @Test
+    @Tag("weekly")
     void aMutantThatLoopsIsKilledAndOneThatDoesNotCompileIsAnError() throws Exception {
         writeMutant("loops", "while (value != null) { }");
         writeMutant("typo", "living.putt(event, value);");

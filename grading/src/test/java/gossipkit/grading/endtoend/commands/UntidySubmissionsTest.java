@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subject;
@@ -69,13 +68,12 @@ class UntidySubmissionsTest {
     @Test
     @Tag("ci")
     void inABatchIdenticalAnswersShareAGradeButNotTheirFileNames() throws Exception {
-        Programs.requireSandbox();
         Path tidy = folder.resolve("class/tidy");
         handIn(VERSIONS, tidy, "VersionedRegister.java");
         handInUntidily(VERSIONS, folder.resolve("class/untidy"));
         write(folder.resolve("class/locked.rar"), "Rar!");
 
-        kit("batch", folder.resolve("class").toString(), "--lab", "versions", "--no-mutants", "--jobs", "1");
+        kit("batch", folder.resolve("class").toString(), "--lab=versions", "--no-mutants", "--jobs=1", "--isolation=none");
 
         Path out = folder.resolve("class-grades");
         assertThat(screen.toString()).contains("2 graded, 1 UNREADABLE", "graded now: 1", "locked.rar is not a zip");

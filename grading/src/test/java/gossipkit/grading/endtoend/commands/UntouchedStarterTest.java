@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The starter of this lab has the task {@code odd} solved, and passes one of the two tests of {@code leap}. */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class UntouchedStarterTest {
 
@@ -36,7 +36,7 @@ class UntouchedStarterTest {
     private Path folder;
 
     @BeforeEach
-    void importLab() throws Exception {
+    void writeExercise() {
         write("course/course.yaml", "");
         write("in/Years.java", SOLUTION);
         write("in/OddTest.java", "package time; class OddTest { " + TEST.formatted("odd", "Years.isOdd(3)") + " }");
@@ -45,6 +45,9 @@ class UntouchedStarterTest {
                 "package time; class LeapTest { " + TEST.formatted("leap", "Years.isLeap(2024)")
                         + TEST.formatted("common", "!Years.isLeap(2023)") + " }");
         write("begun/Years.java", STARTER);
+    }
+
+    private void importLab() throws Exception {
         kit(0, "lab import years in --starter begun");
         write("course/course.yaml", "labs: {years: {passMark: 60, points: {odd: 50, leap: 50}}}");
         write(
@@ -54,8 +57,9 @@ class UntouchedStarterTest {
     }
 
     @Test
-    @Tag("weekly")
     void aBatchGivesItZeroUnlessTheCourseGradesOnlyWhatItSolves() throws Exception {
+        importLab();
+
         String screen = kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
 
         assertThat(screen)
@@ -74,23 +78,8 @@ class UntouchedStarterTest {
     }
 
     @Test
-    @Tag("weekly")
-    void aStarterThatWasHandedOutIsStillKnownAfterAnEdit() throws Exception {
-        kit(0, "handout handout --lab years");
-        write("begun/Years.java", YEARS.formatted("year == -1"));
-        kit(0, "lab import years in --starter begun --update");
-        write("class/newcomer/Years.java", YEARS.formatted("year == -1"));
-
-        kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
-
-        assertThat(folder.resolve("grades/final.csv"))
-                .content()
-                .contains("idle,idle,75.0,0.0,false", "newcomer,newcomer,75.0,0.0,false", "tried,tried,75.0,75.0,true");
-    }
-
-    @Test
-    @Tag("weekly")
-    void aHandoutAndAPackageKnowItToo() throws Exception {
+    void aHandoutAndAPackageKnowItAndSoDoesABatchAfterAnEdit() throws Exception {
+        importLab();
         WorkingFolder top = new WorkingFolder(folder);
         kit(0, "handout handout --lab years");
         kit(0, "package gradescope --lab years --out .");
@@ -102,10 +91,18 @@ class UntouchedStarterTest {
         assertThat(top.run(0, List.of("handout/grading/kit", "labs"))).contains("75.0 of 100, mark 0.0");
         top.run(0, List.of("env", "AUTOGRADER_ROOT=" + folder, "source/run_autograder"));
         assertThat(scoreIn("results/results.json")).isZero();
+
+        write("begun/Years.java", YEARS.formatted("year == -1"));
+        kit(0, "lab import years in --starter begun --update");
+        write("class/newcomer/Years.java", YEARS.formatted("year == -1"));
+        kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
+
+        assertThat(folder.resolve("grades/final.csv"))
+                .content()
+                .contains("idle,idle,75.0,0.0,false", "newcomer,newcomer,75.0,0.0,false", "tried,tried,75.0,75.0,true");
     }
 
     @Test
-    @Tag("weekly")
     void givenTestsInAClonesFirstCommitAreNoWorkInTime() throws Exception {
         write(
                 "in/HiddenTest.java",

@@ -49,13 +49,18 @@ class VisibleChecksTest {
     }
 
     @Test
-    void aHandoutRunsTheCheckAndHasNothingHidden() throws Exception {
+    void aHandoutOfTheOnlyLabGradesByItsCourseRunsTheCheckAndHasNothingHidden() throws Exception {
+        write(
+                "course/course.yaml",
+                "name: Gossip 101\nlabs: {versions: {passMark: 50, points: {merge: 35, restart: 0}}}");
         write(CHECK, "\uFEFF" + example.replace("\n", "\r\n"));
         write("course/checks/versions/SelfMergeChecks.java", exampleIn("checks"));
         writeBug("class/ada");
 
-        assertThat(kit(0, "handout out --lab versions")).doesNotContain("warning");
+        assertThat(kit(0, "handout out")).doesNotContain("warning");
 
+        assertThat(folder.resolve("out/exercise/versions")).exists();
+        assertThat(folder.resolve("out/exercise/swim")).doesNotExist();
         assertThat(Files.readString(folder.resolve(HANDED_OUT))).isEqualTo(example);
         assertThat(handedOutWith("repeatedMergesKeepAValue"))
                 .anyMatch(path -> path.endsWith("MergeTest.java"))
@@ -63,11 +68,14 @@ class VisibleChecksTest {
         assertThat(handedOutWith("SelfMerge")).isEmpty();
         assertThat(locally(0, "grade class/ada --task merge --isolation none"))
                 .contains(ID + "  FAILED", "rule V1", "from its own state?");
+        assertThat(locally(1, "grade"))
+                .contains("Gossip 101", " / 35", "pass mark 50")
+                .doesNotContain("restart", "hidden");
     }
 
     @Test
     @Tag("weekly")
-    void aHandoutThatMarksByThePageRunsTheCheckToo() throws Exception {
+    void aHandoutThatMarksByThePageRunsTheCheckOfItsLabAndLacksThatOfAnother() throws Exception {
         write("course/course.yaml", "labs: {swim: {rules: page}}");
         write("course/visible-checks/swim/OwnChecks.java", """
                 package gossipkit.tests.swim;
@@ -87,6 +95,7 @@ class VisibleChecksTest {
         assertThat(locally(1, "grade swim --task leave --json"))
                 .contains("leave.a-lone-member-may-leave", "leave.leaving-is-announced")
                 .doesNotContain("leave.any-history");
+        assertThat(handedOutWith("RepeatedMerge")).isEmpty();
     }
 
     @Test
@@ -121,14 +130,6 @@ class VisibleChecksTest {
         kit(0, "handout out --update");
         assertThat(folder.resolve(HANDED_OUT)).doesNotExist();
         assertThat(folder.resolve("out/pom.xml")).hasContent(pom);
-    }
-
-    @Test
-    @Tag("weekly")
-    void theHandoutOfAnotherLabLacksTheCheck() throws Exception {
-        kit(0, "handout out --lab seal");
-
-        assertThat(handedOutWith("RepeatedMerge")).isEmpty();
     }
 
     @Test
