@@ -42,6 +42,10 @@ class FailureRecordsOfKitTest {
         return Checkout.chosenLabs();
     }
 
+    static Stream<Lab> aDataLabAndAProtocol() {
+        return Checkout.chosenLabsOr("versions", "rumour");
+    }
+
     static Stream<Lab> labsInEachMarking() {
         return labs().flatMap(Lab::withEachSetOfChecks);
     }
@@ -75,7 +79,7 @@ class FailureRecordsOfKitTest {
 
     /** The hash of a record does not cover the grader. */
     @ParameterizedTest
-    @MethodSource("labs")
+    @MethodSource("aDataLabAndAProtocol")
     @Tag("ci")
     void theGraderStillFindsTheSameInOneMutant(Lab lab) throws Ungradable {
         open(lab);

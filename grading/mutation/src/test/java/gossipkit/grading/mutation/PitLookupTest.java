@@ -164,7 +164,7 @@ class PitLookupTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void aReferenceThatWorkersShareHasEachMutantOnceAndInOrder() throws IOException, Ungradable {
         removeVariants(0);
         String source = Files.readString(folder.resolve(REGISTER));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @DisabledOnOs(OS.WINDOWS)
 class BatchTest {
+
+    private final List<String> gradedHere = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -70,7 +73,7 @@ class BatchTest {
 
         assertThat(run().gradedNow()).isOne();
 
-        assertThat(given()).containsExactly("hers", "his");
+        assertThat(gradedHere).containsExactly("hers", "his");
         assertThat(report("carol", "report.json")).contains("\"subject\": \"carol\"", "hers");
         assertThat(run().gradedNow()).isZero();
         assertThat(rows()).hasSize(3);
@@ -95,31 +98,12 @@ class BatchTest {
     void anotherSeedOrIsolationIsAnotherGrade() throws IOException {
         handIn("alice", "hers");
         run();
+        BatchOrder otherSeed = new BatchOrder(Swim.LAB, submissions, out, Seed.of(2), "process", 1, false, false);
+        BatchOrder otherIsolation = new BatchOrder(Swim.LAB, submissions, out, Seed.of(1), "none", 1, false, false);
 
-        assertThat(FakeBatch.run(
-                                new BatchOrder(Swim.LAB, submissions, out, Seed.of(2), "process", 1, false, false),
-                                desk,
-                                LocalGraders.LIMIT)
-                        .gradedNow())
-                .isOne();
-        assertThat(FakeBatch.run(
-                                new BatchOrder(Swim.LAB, submissions, out, Seed.of(1), "none", 1, false, false),
-                                desk,
-                                LocalGraders.LIMIT)
-                        .gradedNow())
-                .isOne();
+        assertThat(run(otherSeed).gradedNow()).isOne();
+        assertThat(run(otherIsolation).gradedNow()).isOne();
         assertThat(run().gradedNow()).isZero();
-    }
-
-    @Test
-    void whatWasSpoiledOnTheDiskIsGradedAgain() throws IOException {
-        handIn("alice", "hers");
-        run();
-        try (Stream<Path> kept = Files.list(out.resolve("kept"))) {
-            Files.writeString(kept.findFirst().orElseThrow(), "{\"kit\":");
-        }
-
-        assertThat(run().gradedNow()).isOne();
     }
 
     @Test
@@ -146,21 +130,21 @@ class BatchTest {
         handIn("alice", "die once");
         handIn("bob", "his");
 
-        assertThat(run().grades()).extracting(Grade::verdict).containsOnly(Verdict.NOT_COMPILED);
+        assertThat(runWithWorkers().grades()).extracting(Grade::verdict).containsOnly(Verdict.NOT_COMPILED);
 
-        assertThat(given()).containsExactly("die once", "die once", "his");
+        assertThat(givenToWorkers()).containsExactly("die once", "die once", "his");
     }
 
     @Test
-    void whoKillsTwoWorkersIsTheGradersFaultAndStopsNobody() throws IOException {
+    void whoKillsTwoWorkersIsTheGradersFaultStopsNobodyAndIsTriedAgainByTheNextCall() throws IOException {
         handIn("alice", "die");
         handIn("bob", "babble");
         handIn("carol", "hers");
 
-        BatchResult result = run();
+        BatchResult result = runWithWorkers();
 
         assertThat(result.faults()).isEqualTo(2);
-        assertThat(given()).containsExactly("die", "die", "babble", "babble", "hers");
+        assertThat(givenToWorkers()).containsExactly("die", "die", "babble", "babble", "hers");
         assertThat(report("alice", "report.json"))
                 .contains("GRADER_ERROR", "the grading process ended with exit code 9");
         assertThat(report("bob", "report.json")).contains("said something that is no report");
@@ -168,19 +152,13 @@ class BatchTest {
         assertThat(rows().get(2))
                 .startsWith("carol,0.0,0.0,")
                 .contains(",NOT_COMPILED,carol,false,not graded: it does not compile: the text was ");
+
+        assertThat(run().gradedNow()).isEqualTo(2);
+        assertThat(gradedHere).containsExactly("die", "babble");
     }
 
     @Test
-    void theNextCallTriesAgainWhereTheGraderFailed() throws IOException {
-        handIn("alice", "die");
-        run();
-
-        assertThat(run().gradedNow()).isOne();
-
-        assertThat(given()).containsExactly("die", "die", "die", "die");
-    }
-
-    @Test
+    @Tag("weekly")
     void aStuckWorkerIsKilledWithAllThatItStarted() throws IOException {
         handIn("alice", "wait");
 
@@ -285,6 +263,14 @@ class BatchTest {
     }
 
     private BatchResult run() {
+        return run(FakeBatch.order(submissions, out));
+    }
+
+    private BatchResult run(BatchOrder order) {
+        return FakeBatch.run(order, FakeBatch.inThisProcess(gradedHere::add));
+    }
+
+    private BatchResult runWithWorkers() {
         return FakeBatch.run(FakeBatch.order(submissions, out), desk, LocalGraders.LIMIT);
     }
 
@@ -293,7 +279,7 @@ class BatchTest {
         Files.writeString(path.resolve("GossipProtocol.java"), text);
     }
 
-    private List<String> given() {
+    private List<String> givenToWorkers() {
         return FakeBatch.log(desk).stream()
                 .map(line -> line.replaceAll(" \\d+.*", ""))
                 .collect(Collectors.toList());

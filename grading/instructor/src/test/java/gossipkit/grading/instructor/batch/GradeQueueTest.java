@@ -81,6 +81,7 @@ class GradeQueueTest {
     }
 
     @Test
+    @Tag("weekly")
     void aWorkerThatIsKilledLosesNothing() throws Exception {
         handIn("wait", "hers", "his");
         startWorker();
@@ -102,19 +103,25 @@ class GradeQueueTest {
     }
 
     @Test
-    void whatIsGradedOnceIsGradedForEveryBatch() throws Exception {
+    void whatIsGradedOnceIsGradedForEveryBatchAndJobsForOtherChecksStay() throws Exception {
         handIn("hers", "his");
+        sql(
+                url,
+                "insert into gossipkit_jobs (task_name, task_instance, execution_time, picked, version)"
+                        + " values ('grade-others', 'theirs', 'epoch', false, 1)");
         startWorker();
-        run("out");
+        assertThat(run("out").faults()).isZero();
         handIn("theirs");
 
         assertThat(run("another").grades()).hasSize(3);
 
         assertThat(given()).containsExactlyInAnyOrder("hers", "his", "theirs");
         assertThat(folder.resolve("another/grades.csv")).exists();
+        assertThat(count("gossipkit_jobs where not picked")).isOne();
     }
 
     @Test
+    @Tag("weekly")
     void aBatchThatWasStoppedFindsWhatWorkersHaveDoneMeanwhile() throws Exception {
         handIn("hers");
         Thread batch = new Thread(() -> run("out"));
@@ -133,7 +140,7 @@ class GradeQueueTest {
 
     @Test
     @Tag("weekly")
-    void whatNoWorkerSurvivesIsTheGradersFaultAndTriedAgainByTheNextBatch() throws Exception {
+    void whatNoWorkerSurvivesIsTheGradersFault() throws Exception {
         handIn("die");
         startWorker();
 
@@ -142,9 +149,6 @@ class GradeQueueTest {
                 .content()
                 .contains("GRADER_ERROR", "the grading process ended with exit code 9");
         assertThat(given()).hasSize(6);
-
-        assertThat(run("out").faults()).isOne();
-        assertThat(given()).hasSize(12);
     }
 
     @Test
@@ -187,21 +191,6 @@ class GradeQueueTest {
 
         Files.delete(full);
         assertThat(run("out").faults()).isZero();
-    }
-
-    @Test
-    void aWorkerLeavesToOthersWhatIsMeantForOtherChecks() throws Exception {
-        handIn("hers");
-        sql(
-                url,
-                "insert into gossipkit_jobs (task_name, task_instance, execution_time, picked, version)"
-                        + " values ('grade-others', 'theirs', 'epoch', false, 1)");
-        startWorker();
-
-        assertThat(run("out").faults()).isZero();
-
-        assertThat(given()).containsExactly("hers");
-        assertThat(count("gossipkit_jobs where not picked")).isOne();
     }
 
     @Test

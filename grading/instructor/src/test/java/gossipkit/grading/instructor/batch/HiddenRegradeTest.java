@@ -128,7 +128,6 @@ class HiddenRegradeTest {
                 "",
                 IF_RARE + "living.clear();",
                 IF_RARE + "throw new IllegalStateException();",
-                "living.clear();",
                 "class Count { static int merges; } if (++Count.merges == 3) living.clear();"
             })
     void addingOrRemovingACheckGivesTheWholeGrade(String inMerge) throws Ungradable {

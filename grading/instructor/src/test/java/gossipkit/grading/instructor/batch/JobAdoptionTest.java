@@ -12,7 +12,6 @@ import gossipkit.grading.core.lab.Lab;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -48,7 +47,11 @@ class JobAdoptionTest {
     private static final String SEED_ONE = "{\"value\":1,\"fingerprint\":null}";
     private static final String SWIM = ",\"lab\":\"swim\"";
 
+    @TempDir
+    private static Path desk;
+
     private static EmbeddedPostgres server;
+    private static LocalGraders pool;
 
     private final List<String> notices = new ArrayList<>();
 
@@ -58,10 +61,12 @@ class JobAdoptionTest {
     @BeforeAll
     static void start() throws IOException {
         server = EmbeddedPostgres.start();
+        pool = new LocalGraders(own -> FakeBatch.worker(own, desk), 1, LocalGraders.LIMIT, () -> {});
     }
 
     @AfterAll
     static void stop() throws IOException {
+        pool.close();
         server.close();
     }
 
@@ -144,15 +149,11 @@ class JobAdoptionTest {
         queue.execute(INSERT, name, JOB.formatted(seed, name, components).getBytes(StandardCharsets.UTF_8));
     }
 
-    private void gradeOneJob(GradeQueue queue, Optional<Seed> hidden) throws IOException, InterruptedException {
-        Path desk = Files.createDirectory(folder.resolve("desk"));
+    private void gradeOneJob(GradeQueue queue, Optional<Seed> hidden) throws InterruptedException {
         BlockingQueue<JobResult> graded = new LinkedBlockingQueue<>();
-        try (LocalGraders pool =
-                new LocalGraders(own -> FakeBatch.worker(own, desk), 1, LocalGraders.LIMIT, () -> {})) {
-            QueueWorker worker = new QueueWorker(queue, pool, hidden, QueueWorker.PAUSE, graded::add, notices::add);
-            try (worker) {
-                graded.take();
-            }
+        QueueWorker worker = new QueueWorker(queue, pool, hidden, QueueWorker.PAUSE, graded::add, notices::add);
+        try (worker) {
+            graded.take();
         }
     }
 

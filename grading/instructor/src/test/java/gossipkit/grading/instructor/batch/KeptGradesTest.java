@@ -2,12 +2,8 @@ package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
-import gossipkit.grading.core.grade.Grader;
-import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -143,19 +138,8 @@ class KeptGradesTest {
     private BatchResult run(Runnable meanwhile) {
         Graders graders = (jobs, answers) -> {
             meanwhile.run();
-            jobs.forEach(job -> grade(job, answers));
+            FakeBatch.inThisProcess(text -> {}).grade(jobs, answers);
         };
         return FakeBatch.run(FakeBatch.order(submissions, out), graders, notices::add);
-    }
-
-    private static void grade(Job job, BatchPipeline answers) {
-        try {
-            Ungradable why = new Ungradable(
-                    Verdict.NOT_COMPILED, "any", job.request().files().get(Swim.FILE));
-            Grader grader = new Grader(Swim.checks(), SuiteSettings.outcomesOnly());
-            answers.graded(job, new TimedReport(grader.ungradable(why, Isolation.NONE, 1, Optional.empty()), 1));
-        } catch (Ungradable why) {
-            answers.ungradable(job, why);
-        }
     }
 }

@@ -40,6 +40,7 @@ class QueueFaultsTest {
     private static Path data;
 
     private static EmbeddedPostgres server;
+    private static LocalGraders sharedPool;
 
     private final BlockingQueue<String> notices = new LinkedBlockingQueue<>();
 
@@ -52,6 +53,7 @@ class QueueFaultsTest {
     static void startServer() throws IOException, SQLException {
         server = server(0);
         sql(server.getJdbcUrl("postgres", "postgres"), "create role \"Marker\" login");
+        sharedPool = pool();
     }
 
     private static EmbeddedPostgres server(int port) throws IOException {
@@ -65,6 +67,7 @@ class QueueFaultsTest {
 
     @AfterAll
     static void stopServer() throws IOException {
+        sharedPool.close();
         server.close();
     }
 
@@ -211,9 +214,8 @@ class QueueFaultsTest {
 
     /** Lets a worker work until the batch is done. */
     private BatchResult finish(String url, CompletableFuture<BatchResult> batch) throws Exception {
-        try (GradeQueue queue = open(url);
-                LocalGraders pool = pool()) {
-            QueueWorker worker = worker(queue, pool);
+        try (GradeQueue queue = open(url)) {
+            QueueWorker worker = worker(queue, sharedPool);
             try {
                 return batch.get(SECONDS_MAX, TimeUnit.SECONDS);
             } finally {
@@ -222,8 +224,8 @@ class QueueFaultsTest {
         }
     }
 
-    private LocalGraders pool() {
-        return new LocalGraders(temporary -> FakeBatch.worker(temporary, folder), 1, LocalGraders.LIMIT, () -> {});
+    private static LocalGraders pool() {
+        return new LocalGraders(temporary -> FakeBatch.worker(temporary, data), 1, LocalGraders.LIMIT, () -> {});
     }
 
     private QueueWorker worker(GradeQueue queue, LocalGraders pool) {

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
@@ -151,18 +152,28 @@ class QueueKitTest {
         assertMisuse("--queue takes the JDBC URL", "worker", "--queue", "localhost");
         assertMisuse(
                 "--jobs must be at least 1", "worker", "--queue", "jdbc:postgresql://localhost:1/x", "--jobs", "0");
-        assertMisuse(
-                "localhost:1/x cannot be used", "worker", "--queue", "jdbc:postgresql://localhost:1/x?sslpassword=p");
+        // Only a process of its own shows what the database's libraries print.
+        Process worker = kit("worker", "--queue", "jdbc:postgresql://localhost:1/x?sslpassword=p");
+        assertOneLine(
+                "localhost:1/x cannot be used",
+                worker.waitFor(),
+                worker.errorReader().lines());
         String url = "jdbc:postgresql://localhost:1/x";
-        assertMisuse("give --jobs to kit worker", "batch", submissions.toString(), "--queue", url, "--jobs", "2");
-        assertMisuse("leave out --isolation none", "batch", "x", "--queue", url, "--isolation", "none");
+        assertMisuse(
+                "give --jobs to kit worker", "batch", submissions, "--lab=versions", "--queue", url, "--jobs", "2");
+        assertMisuse(
+                "leave out --isolation none", "batch", "x", "--lab=versions", "--queue", url, "--isolation", "none");
         assertThat(folder.resolve("homework-grades")).doesNotExist();
     }
 
-    private static void assertMisuse(String message, String... arguments) throws Exception {
-        Process kit = kit(arguments);
-        assertThat(kit.waitFor()).as(message).isEqualTo(2);
-        assertThat(kit.errorReader().lines())
+    private static void assertMisuse(String message, Object... arguments) {
+        KitRun run = KitRun.of(arguments);
+        assertOneLine(message, run.status(), run.err().lines());
+    }
+
+    private static void assertOneLine(String message, int status, Stream<String> errors) {
+        assertThat(status).as(message).isEqualTo(2);
+        assertThat(errors)
                 .singleElement()
                 .asString()
                 .startsWith("kit: ")

@@ -271,17 +271,20 @@ class HiddenChecksTest {
     @Test
     void noResultOfABatchTellsAHiddenSeed() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
-        Files.copy(Path.of(submission), submissions.resolve("alice.java"));
+        Path idle = Checkout.path("mutants/trivial/versions/do-nothing/VersionedRegister.java");
+        Files.copy(idle, submissions.resolve("alice.java"));
         Files.writeString(
-                submissions.resolve("bob_7_100_GossipProtocol.java"),
-                Files.readString(Path.of(submission)) + "class UsesMore { More more; }");
-        Files.writeString(submissions.resolve("bob_7_101_More.java"), "package gossipkit.exercise.swim; class More {}");
+                submissions.resolve("bob_7_100_VersionedRegister.java"),
+                Files.readString(idle) + "class UsesMore { More more; }");
+        Files.writeString(
+                submissions.resolve("bob_7_101_More.java"), "package gossipkit.exercise.versions; class More {}");
         StringWriter out = new StringWriter();
-        int status = kit(CheckCatalogue.of(Swim.LAB))
+        int status = Kit.commandLine(Equipment.ofKit())
                 .setOut(new PrintWriter(out))
                 .execute(
                         "batch",
                         submissions.toString(),
+                        "--lab=versions",
                         "--no-mutants",
                         "--isolation",
                         "none",
@@ -302,7 +305,7 @@ class HiddenChecksTest {
                 .containsPattern("grading/kit replay \\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
         String looseFiles = Files.readString(secrets.resolve("reports/bob_7/report.txt"))
                 .replaceFirst("(?s).*kit replay \\S+ \\S+/private/(\\S+).*", "$1");
-        assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly(Swim.FILE, "More.java");
+        assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly("VersionedRegister.java", "More.java");
         if (OS.current() != OS.WINDOWS) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets)))
                     .isEqualTo("rwx------");

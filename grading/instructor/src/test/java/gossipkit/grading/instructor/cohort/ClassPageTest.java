@@ -101,12 +101,12 @@ class ClassPageTest {
     @Test
     void theClassOfARealBatchCanBeClickedThrough() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
-        Path idle = Checkout.path("mutants/trivial/swim/do-nothing/GossipProtocol.java");
+        Path idle = Checkout.path("mutants/trivial/versions/do-nothing/VersionedRegister.java");
         Files.copy(idle, submissions.resolve("<i>alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");
         assertThat(Kit.commandLine(Equipment.ofKit())
                         .setOut(new PrintWriter(Writer.nullWriter()))
-                        .execute("batch", submissions.toString(), "--no-mutants", "--isolation", "none"))
+                        .execute("batch", submissions.toString(), "--lab=versions", "--no-mutants", "--isolation=none"))
                 .isZero();
         Path page = folder.resolve("homework-grades/class.html");
 

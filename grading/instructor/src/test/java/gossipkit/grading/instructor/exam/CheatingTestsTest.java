@@ -171,6 +171,7 @@ class CheatingTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void whatWasLearnedOfTheBehaviourInOneRunIsOfNoUseInTheNext(@TempDir Path folder) throws IOException, Ungradable {
         List<String> learned = new ArrayList<>();
         for (int run = 0; run < 3; run++) {

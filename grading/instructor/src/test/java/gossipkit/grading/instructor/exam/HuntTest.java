@@ -69,6 +69,7 @@ class HuntTest {
     }
 
     @Test
+    @Tag("weekly")
     void theChecksOfACourseMissTheBugsOfWhatItDrops() {
         Lab whole = Labs.of("versions");
         Lab shorter = CourseLabs.of("versions", "points: {merge: 50, delete: 0, restart: 0}");

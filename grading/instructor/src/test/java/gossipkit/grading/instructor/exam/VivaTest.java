@@ -134,6 +134,7 @@ class VivaTest {
     }
 
     @Test
+    @Tag("weekly")
     void anotherNameOrSeedGetsOtherQuestions() throws Ungradable {
         SubjectSources same = SUBJECTS.find("solution:rumour");
 
