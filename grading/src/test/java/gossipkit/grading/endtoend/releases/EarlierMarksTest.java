@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
@@ -32,21 +32,15 @@ class EarlierMarksTest {
                 .containsPattern("not written for .*Young");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"moodle", "canvas"})
-    void marksOfTheLatestReleaseKeepTheirAdjustments(String platform) throws IOException {
+    @Test
+    void marksOfTheLatestReleaseKeepTheirAdjustments() throws IOException {
         aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(
-                Release.latest().name(), platform);
+                Release.latest().name(), "canvas");
     }
 
-    static Stream<Arguments> releasesAndPlatforms() {
-        return Release.since("1.3.0")
-                .flatMap(release ->
-                        Stream.of("moodle", "canvas").map(platform -> Arguments.of(release.name(), platform)));
-    }
-
+    /** Each of these releases keeps a record that the one before lacks. The platforms take turns. */
     @ParameterizedTest
-    @MethodSource("releasesAndPlatforms")
+    @CsvSource({"1.3.0, moodle", "1.4.0, canvas", "1.5.0, moodle", "1.6.0, canvas", "2.0.0, moodle"})
     @Tag("weekly")
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {

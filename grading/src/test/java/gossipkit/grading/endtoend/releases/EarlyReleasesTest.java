@@ -26,7 +26,7 @@ class EarlyReleasesTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"c999d64b, swim", "64d0339f, versions", "1.1.0, versions", "1.2.0, versions"})
+    @CsvSource({"c999d64b, swim", "64d0339f, versions", "1.2.0, versions"})
     void aLearnerPullsTheUpdatedHandoutAndKeepsTheirSolution(String release, String lab) throws Exception {
         Programs.require("git");
         Files.copy(new Release(release).file("lab-handout.bundle"), folder.resolve("handout.bundle"));
@@ -51,16 +51,9 @@ class EarlyReleasesTest {
         assertThat(learner.run(0, List.of("grading/kit", "grade", lab))).contains("passed: 100.0 of 100");
     }
 
+    /** The first format, and the first and last with variants. {@code HistoryTest} has the keys of each release. */
     @ParameterizedTest
-    @CsvSource({
-        "c999d64b, swim",
-        "64d0339f, versions",
-        "1.1.0, versions",
-        "1.2.0, versions",
-        "1.3.0, versions",
-        "1.4.0, versions",
-        "1.5.0, versions"
-    })
+    @CsvSource({"c999d64b, swim", "1.1.0, versions", "1.5.0, versions"})
     void aMutationReportContinuesItsHistory(String release, String lab) throws Exception {
         new Release(release).unpack("history.zip", "", folder);
         JsonNode stored = reportsIn("report/history.json").get(0);

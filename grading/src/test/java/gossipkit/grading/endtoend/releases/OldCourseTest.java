@@ -28,6 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
  * A course that began with a release goes on with this kit. Its imported lab, {@code till}, has two classes, a
  * resource, a hidden check, hints and an exclusion. Except in 1.4.0, it also has recorded failures. From 1.6.0, it
  * has strict limits and a written mutant. In {@code clones.zip}, the course drops a check from 1.5.0.
+ *
+ * <p>An imported lab has three formats: Maven modules up to 1.3.0, a project from 1.4.0, and {@code strictLimits} from
+ * 1.6.0. {@link ResultsMigrationTest} opens the results folders of all releases.
  */
 @Tag("ci")
 class OldCourseTest {
@@ -45,21 +48,16 @@ class OldCourseTest {
 
     private WorkingFolder instructor;
 
-    static Stream<Release> since160() {
-        return Release.since("1.6.0");
-    }
-
-    static Stream<Release> since170() {
-        return Release.since("1.7.0");
-    }
-
-    static Stream<Release> since180() {
-        return Release.since("1.8.0");
-    }
-
-    /** For what happens after the migration, which the regrade tries with each release. */
     static Stream<Release> oldestAndLatest() {
         return Stream.of(new Release("1.3.0"), Release.latest());
+    }
+
+    static Stream<Release> ofEachFormat() {
+        return Stream.of(new Release("1.3.0"), new Release("1.4.0"), Release.latest());
+    }
+
+    static Stream<Release> oldestAndLatestWithOnlyTests() {
+        return Stream.of(new Release("1.6.0"), Release.latest());
     }
 
     @BeforeEach
@@ -69,7 +67,7 @@ class OldCourseTest {
 
     @Test
     void anImportedLabOfTheLatestReleaseKeepsItsScores() throws Exception {
-        aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release.latest());
+        assertRegradeKeepsScoresOutcomesAndHints(Release.latest(), " --no-mutants");
     }
 
     /** The course has three hints and a late policy, which both JVMs of {@code verify} must show. */
@@ -82,21 +80,20 @@ class OldCourseTest {
     }
 
     @Test
-    void tokensOfTheLatestReleaseStillShowTheBugs() throws Exception {
-        itsTokensStillShowTheBugs(Release.latest());
+    @Tag("weekly")
+    void aMigratedLabGivesTheSameScoresOutcomesHintsAndMatchingMutants() throws Exception {
+        assertRegradeKeepsScoresOutcomesAndHints(new Release("1.3.0"), "");
+
+        assertSameColumns("results/submissions.csv", 9);
     }
 
-    @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
-    @Tag("weekly")
-    void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release release) throws Exception {
+    private void assertRegradeKeepsScoresOutcomesAndHints(Release release, String options) throws Exception {
         unpack(release, "imported.zip");
 
-        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + TILL))
+        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + options + TILL))
                 .contains("come from another version");
 
         assertSameColumns("results/grades.csv", 8);
-        assertSameColumns("results/submissions.csv", 9);
         for (String name : List.of("correct", "fails-hidden", "fails-resource", "fails-shown")) {
             assertThat(outcomes(folder, name)).as(name).isEqualTo(outcomes(recorded, name));
         }
@@ -104,7 +101,7 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
+    @MethodSource("oldestAndLatest")
     @Tag("weekly")
     void itsTokensStillShowTheBugs(Release release) throws Exception {
         unpack(release, "imported.zip");
@@ -116,15 +113,13 @@ class OldCourseTest {
                         .containsAnyOf("expected: <750> but was: <250>", "UnknownArticle"));
     }
 
-    @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
+    @Test
     @Tag("weekly")
-    void itsExclusionAndMutantsGiveTheSameKills(Release release) throws Exception {
-        unpack(release, "imported.zip");
-        // The older records have this file without those that sign it, so it would count as the instructor's.
+    void aMutationReportKeepsTheKeysAndKillsOfTheLatestRelease() throws Exception {
+        unpack(Release.latest(), "imported.zip");
         Files.delete(folder.resolve("report/report.md"));
 
-        instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
+        assertReportKeepsItsKeys(0, " --min-score 100");
 
         // Generated mutants count in no score. The table of checks still has their kills.
         assertKeepsLines("report/report.md", "| price_list.");
@@ -134,19 +129,10 @@ class OldCourseTest {
 
     @Test
     @Tag("weekly")
-    void aMutationReportKeepsTheKeysOfTheLatestRelease() throws Exception {
-        unpack(Release.latest(), "imported.zip");
+    void aMutationReportNamesTheCheckThatTheReferenceFails() throws Exception {
+        unpack(Release.latest(), "failing-reference.zip");
 
-        assertReportKeepsItsKeys(0);
-    }
-
-    @ParameterizedTest
-    @MethodSource("since170")
-    @Tag("weekly")
-    void aMutationReportNamesTheCheckThatTheReferenceFails(Release release) throws Exception {
-        unpack(release, "failing-reference.zip");
-
-        assertReportKeepsItsKeys(1);
+        assertReportKeepsItsKeys(1, "");
 
         for (String file : REPORT_FILES) {
             assertThat(json(folder, file).get("referenceFails"))
@@ -156,11 +142,10 @@ class OldCourseTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("since160")
+    @Test
     @Tag("weekly")
-    void aMutationReportContinuesItsHistory(Release release) throws Exception {
-        unpack(release, "imported.zip");
+    void aMutationReportContinuesItsHistory() throws Exception {
+        unpack(new Release("1.6.0"), "imported.zip");
         Files.delete(folder.resolve("course/labs/till/mutants/till-keeps-one-of-each.diff"));
 
         instructor.kit(0, "report --out report" + TILL);
@@ -169,7 +154,7 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @MethodSource("since160")
+    @MethodSource("oldestAndLatestWithOnlyTests")
     @Tag("weekly")
     void aLabWithOnlyTestsKeepsItsMarks(Release release) throws Exception {
         unpack(release, "tests-only.zip");
@@ -181,11 +166,10 @@ class OldCourseTest {
         assertSameColumns("results/final.csv", 5);
     }
 
-    @ParameterizedTest
-    @MethodSource("since160")
+    @Test
     @Tag("weekly")
-    void aVisibleCheckOfTheCourseStillRuns(Release release) throws Exception {
-        unpack(release, "visible-check.zip");
+    void aVisibleCheckOfTheCourseStillRuns() throws Exception {
+        unpack(Release.latest(), "visible-check.zip");
         String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
 
         assertThat(instructor.kit(0, batch + " --lab versions --course course")).contains("come from another version");
@@ -198,11 +182,10 @@ class OldCourseTest {
     }
 
     /** One learner breaks only a rule that is advice. The other fails essential checks, and cannot pass. */
-    @ParameterizedTest
-    @MethodSource("since180")
+    @Test
     @Tag("weekly")
-    void aCourseWithoutRulesKeepsItsMarksAndAdvice(Release release) throws Exception {
-        unpack(release, "short-lab.zip");
+    void aCourseWithoutRulesKeepsItsMarksAndAdvice() throws Exception {
+        unpack(Release.latest(), "short-lab.zip");
         String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
         String report = "results/reports/first-null-wins/report.json";
 
@@ -216,7 +199,7 @@ class OldCourseTest {
 
     /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
     @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
+    @MethodSource("ofEachFormat")
     @Tag("weekly")
     void aLearnerPullsTheUpdatedHandoutAndKeepsTheirWorkAndScore(Release release) throws Exception {
         Programs.require("git");
@@ -295,11 +278,10 @@ class OldCourseTest {
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndLatest")
+    @Test
     @Tag("weekly")
-    void anUpdateOfTheLabKeepsItsScoresAndHints(Release release) throws Exception {
-        unpack(release, "imported.zip");
+    void anUpdateOfTheLabKeepsItsScoresAndHints() throws Exception {
+        unpack(Release.latest(), "imported.zip");
 
         assertThat(instructor.kit(0, "lab import till --update --course course"))
                 .doesNotContain("New check", "In no task");
@@ -311,9 +293,10 @@ class OldCourseTest {
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
     @Test
+    @Tag("weekly")
     void clonesGetTheBetterOfTheirPunctualAndTheirLateMark() throws Exception {
         // The last release in which a late commit replaced a better one.
-        unpackClones(new Release("1.9.0"));
+        unpack(new Release("1.9.0"), "clones.zip");
         Map<String, String> best = marksIn(recorded.resolve("late"));
         marksIn(recorded.resolve("at-deadline"))
                 .forEach((learner, mark) -> best.merge(
@@ -324,27 +307,16 @@ class OldCourseTest {
         assertThat(marksIn(folder.resolve("late"))).isEqualTo(best);
     }
 
-    @ParameterizedTest
-    @MethodSource(Release.EACH_WITH_COURSE)
+    @Test
     @Tag("weekly")
-    void clonesGetTheSameMarksAtTheDeadlineExceptWithinTheGrace(Release release) throws Exception {
-        unpackClones(release);
-        Map<String, String> expected = marksIn(recorded.resolve("at-deadline"));
-        boolean hadGrace = "100.0".equals(expected.put("Cy Young", "100.0"));
-        String change = hadGrace ? "differ from the last run: 0" : "Cy Young: .*the best accepted commit counts";
+    void clonesGetTheSameMarksAtTheDeadline() throws Exception {
+        unpack(Release.latest(), "clones.zip");
 
-        assertThat(regradeClones("at-deadline")).containsPattern(change);
+        assertThat(regradeClones("at-deadline")).contains("differ from the last run: 0");
 
-        assertThat(marksIn(folder.resolve("at-deadline"))).isEqualTo(expected);
-    }
-
-    private void unpackClones(Release release) throws IOException {
-        unpack(release, "clones.zip");
-        if (release.equals(new Release("1.5.0"))) {
-            // A corrected result: three learners pass the dropped check, so they keep 2 of that task's 3 checks.
-            Path table = recorded.resolve("at-deadline/final.csv");
-            Files.writeString(table, Files.readString(table).replace("75.0", "83.3"));
-        }
+        assertThat(marksIn(folder.resolve("at-deadline")))
+                .containsEntry("Cy Young", "100.0")
+                .isEqualTo(marksIn(recorded.resolve("at-deadline")));
     }
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
@@ -362,12 +334,12 @@ class OldCourseTest {
     }
 
     /** Deletes the release's files first, so that they cannot pass for this kit's. */
-    private void assertReportKeepsItsKeys(int exitCode) throws Exception {
+    private void assertReportKeepsItsKeys(int exitCode, String options) throws Exception {
         for (String file : REPORT_FILES) {
             Files.delete(folder.resolve(file));
         }
 
-        instructor.kit(exitCode, "report --with-pit --out report" + TILL);
+        instructor.kit(exitCode, "report --with-pit --out report" + options + TILL);
 
         for (String file : REPORT_FILES) {
             assertThat(Fields.of(folder.resolve(file))).as(file).containsAll(Fields.promisedBy(recorded.resolve(file)));

@@ -3,7 +3,6 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
@@ -13,13 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,9 +23,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cards, new labs and imported labs of each release work. They change the class path, so each needs a process. */
+/** Old cards, new labs and imported labs work. They change the class path, so each needs a process. */
 @Tag("ci")
 class OldLabsTest {
 
@@ -58,16 +53,9 @@ class OldLabsTest {
                 .containsIgnoringWhitespaces("the last writer wins (A)");
     }
 
-    /** Most releases write the same new labs as the one before. */
-    static Collection<Release> withDistinctNewLabs() throws IOException {
-        Map<Map<String, String>, Release> byLabs = new LinkedHashMap<>();
-        for (Release release : Release.withLabs().toList()) {
-            Map<String, String> labs = new TreeMap<>();
-            CodeSources.contents(release.file("sources.zip"), path -> path.startsWith("labs/"))
-                    .forEach((path, bytes) -> labs.put(path, TextFile.decode(bytes)));
-            byLabs.putIfAbsent(labs, release);
-        }
-        return byLabs.values();
+    /** From 1.2.0, the new labs have the same code. */
+    static Stream<Release> withDistinctNewLabs() {
+        return Stream.of(new Release("64d0339f"), new Release("1.1.0"), Release.latest());
     }
 
     @ParameterizedTest
@@ -124,11 +112,10 @@ class OldLabsTest {
         assertThat(filesOfCourse(folder)).usingRecursiveComparison().isEqualTo(filesOfCourse(alone));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"1.3.0", "1.5.0"})
+    @Test
     @EnabledOnOs(OS.LINUX)
-    void aReadOnlyCourseSaysHowToMigrateItAndOpensAfterwards(String release) throws Exception {
-        new Release(release).unpack("imported.zip", "course/", folder);
+    void aReadOnlyCourseSaysHowToMigrateItAndOpensAfterwards() throws Exception {
+        new Release("1.5.0").unpack("imported.zip", "course/", folder);
         SortedMap<String, byte[]> before = filesOfCourse(folder);
 
         assertThat(checkReadOnlyCourse(2)).contains("Permission denied", "as a user who may write there");

@@ -22,9 +22,6 @@ public record Release(String name) {
     /** The source of a test that runs once for each release that has labs: all but the first. */
     public static final String EACH_WITH_LABS = "gossipkit.grading.endtoend.releases.Release#withLabs";
 
-    /** The source of a test that runs once for each release whose record has a course with a handout: from 1.3.0. */
-    static final String EACH_WITH_COURSE = "gossipkit.grading.endtoend.releases.Release#withCourse";
-
     static final Release FIRST = new Release("c999d64b");
 
     private static final Path ALL = Checkout.path("grading/src/test/resources/releases");
@@ -40,7 +37,7 @@ public record Release(String name) {
         return all().filter(release -> !release.equals(FIRST));
     }
 
-    static Stream<Release> withCourse() {
+    private static Stream<Release> withCourse() {
         return all().filter(release -> Files.exists(release.file("handout.bundle")));
     }
 
@@ -49,7 +46,6 @@ public record Release(String name) {
         return withCourse().filter(release -> release.version().compareTo(Version.parse(version)) >= 0);
     }
 
-    /** A slow test runs with this one for each change, and with each release once a week. */
     static Release latest() {
         return withCourse().max(Comparator.comparing(Release::version)).orElseThrow();
     }
