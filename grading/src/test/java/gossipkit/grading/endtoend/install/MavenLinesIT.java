@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Runs the README's Maven lines in one clone. The tests that build the fewest modules come first. */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MavenLinesIT {
@@ -64,7 +64,6 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     @Order(0)
     void theFourTopModulesShowTheClassicMutantsWithoutTheGrader() throws Exception {
         assertThat(run(GREEN, "mvn test -pl mutants -am"))
@@ -75,7 +74,6 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     @Order(1)
     void theStarterIsRedAtItsFirstTodoAndGreenOnceSolved() throws Exception {
         assertThat(run(RED, inReadme("-Pexercise")))
@@ -95,7 +93,6 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     @Order(2)
     void theSolutionIsGreenEvenIfTheStarterDoesNotCompile() throws Exception {
         Files.writeString(clone.resolve(STARTER).resolve("GossipProtocol.java"), "class GossipProtocol {");
@@ -119,7 +116,6 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     @Order(4)
     void oneCheckCanBeNamedButNotMisspelt() throws Exception {
         String line = inReadme("-Psolution") + " -Dtest=BootstrapChecks#";
@@ -129,27 +125,23 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     void aBuildThatWouldNotCheckTheStarterIsRefused() throws Exception {
         assertThat(run(RED, "mvn test -Pexercise -pl exercise")).contains("without -pl");
         assertThat(run(RED, "mvn test -Pexercise,solution")).contains("only one of");
     }
 
     @Test
-    @Tag("weekly")
     void theExerciseModuleNamesTheCommandThatTestsTheStarter() throws Exception {
         assertThat(run(GREEN, "mvn -pl exercise test")).contains("The simulator and the API", inReadme("-Pexercise"));
     }
 
     @Test
-    @Tag("weekly")
     void aNamedTestRunsInAnyModuleAndAnUnknownNameFails() throws Exception {
         assertThat(run(GREEN, "mvn test -Dtest=BootstrapChecks")).contains("in gossipkit.tests.swim.BootstrapChecks");
         assertThat(run(RED, "mvn test -Dtest=NoSuchTest")).contains("No tests match -Dtest");
     }
 
     @Test
-    @Tag("weekly")
     void pitTakesItsOwnPropertiesAndGivesTheScoreAndThePage() throws Exception {
         Path reports = clone.resolve("solution/target/pit-reports");
 
@@ -164,7 +156,6 @@ class MavenLinesIT {
     }
 
     @Test
-    @Tag("weekly")
     void aBuildWithoutAnEditCompilesNoJavaFile() throws Exception {
         run(GREEN, "mvn package -DskipTests");
 
