@@ -21,7 +21,8 @@ import picocli.CommandLine;
 @Tag("ci")
 class ExplainedFilesTest {
 
-    private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");
+    private static final Path STARTER =
+            Path.of("../exercise/src/main/java/gossipkit/exercise/versions/VersionedRegister.java");
 
     @TempDir
     private Path folder;
@@ -46,8 +47,8 @@ class ExplainedFilesTest {
     @Test
     void thoseOfABatch() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
-        Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
-        kit("batch", submissions.toString(), "--no-mutants", "--isolation", "none");
+        Files.copy(STARTER, submissions.resolve("alice.java"));
+        kit("batch", submissions.toString(), "--lab=versions", "--no-mutants", "--isolation", "none");
 
         Files.delete(submissions.resolve("alice.java"));
         assertExplained();

@@ -4,20 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
-import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.commonmark.node.FencedCodeBlock;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The commands on the pages exist, and those of the README work. {@link TutorialIT} runs those for the zip. */
+/** The commands on the pages exist. {@link TutorialIT} runs those that the README shows too. */
 class PageCommandsTest {
 
     private static final Path KIT = Checkout.KIT.root();
@@ -45,26 +41,11 @@ class PageCommandsTest {
     }
 
     @Test
-    @Tag("weekly")
-    void theCommandsOfTheReadmeWorkInTheirOrder(@TempDir Path output) {
-        Programs.requireSandbox();
-        for (List<String> words : Pages.commands(README)) {
-            KitRun run =
-                    KitRun.of(words.stream().map(word -> resolved(word, output)).toArray());
-
-            boolean gradesAMistake = words.get(0).equals("grade") && !words.contains("solution");
-            assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
-        }
-        assertThat(List.of("handout/.github/workflows/grade.yml", "grades/class.html", "report/index.html"))
-                .allSatisfy(file ->
-                        assertThat(output.resolve("target").resolve(file)).isNotEmptyFile());
-    }
-
-    /** The README's paths start at the checkout, into which a test must not write. */
-    private static String resolved(String word, Path output) {
-        return word.contains("/")
-                ? (word.startsWith("target/") ? output : KIT).resolve(word).toString()
-                : word;
+    void theInputsOfTheReadmesCommandsExist() {
+        assertThat(Pages.commands(README).stream().flatMap(List::stream))
+                .filteredOn(word -> word.contains("/") && !word.startsWith("target/"))
+                .isNotEmpty()
+                .allSatisfy(path -> assertThat(KIT.resolve(path)).exists());
     }
 
     private void assertExists(List<String> words) {

@@ -11,7 +11,6 @@ import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,11 +32,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run. A {@code text} block quotes the file that the paragraph before it names last, or else the screen. Any other
  * block is saved as that file.
  */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class RecipesIT {
 
     private static final Path DOCS = Checkout.path("grading/docs");
+    private static final String TWO_HOUR_LAB = "YOUR-COURSE.md#a-two-hour-lab";
     private static final Map<String, String> PREREQUISITES =
             Map.of("YOUR-COURSE.md#update-a-handout", "YOUR-COURSE.md#handouts");
 
@@ -62,41 +62,27 @@ class RecipesIT {
         run(samples, Files.createDirectory(shared.resolve("samples")), 0);
     }
 
-    static List<String> commonRecipes() {
-        return List.of(
-                "GRADEBOOKS.md#one-learner-or-team",
-                "SUBMISSIONS.md#git-clones",
-                "YOUR-COURSE.md#a-dropped-check",
-                "IMPORTING.md#what-becomes-of-your-files");
-    }
-
-    static Stream<String> otherRecipes() {
+    /** All but those that another recipe or test follows first. */
+    static Stream<String> recipes() {
         Markdown index = Markdown.read(DOCS.resolve("HOW-DO-I.md"));
         return Stream.of("prepare-a-lab", "grade", "give-marks")
                 .flatMap(anchor -> index.section(anchor).stream())
                 .flatMap(list -> Markdown.below(list, Link.class).stream())
                 .map(Link::getDestination)
-                .filter(link -> !commonRecipes().contains(link));
+                .distinct()
+                .filter(link -> !link.equals(TWO_HOUR_LAB) && !PREREQUISITES.containsValue(link));
     }
 
     @ParameterizedTest
-    @MethodSource("commonRecipes")
-    void aCommonRecipeGivesTheResultThatItShows(String link) throws Exception {
-        follow(link, copyOfSamples());
-    }
-
-    @ParameterizedTest
-    @MethodSource("otherRecipes")
-    @Tag("weekly")
-    void everyOtherRecipeGivesTheResultThatItShows(String link) throws Exception {
+    @MethodSource("recipes")
+    void aRecipeGivesTheResultThatItShows(String link) throws Exception {
         follow(link, copyOfSamples());
     }
 
     @Test
-    @Tag("weekly")
     void theFirstThreeTasksGetAllPointsInTheTwoHourLab() throws Exception {
         Path term = copyOfSamples();
-        follow("YOUR-COURSE.md#a-two-hour-lab", term);
+        follow(TWO_HOUR_LAB, term);
         EditedReference.afterTask(Labs.of("swim"), 3)
                 .files()
                 .forEach((name, text) -> OutputFolder.writeFile(term.resolve("ada/" + name), text));

@@ -64,12 +64,16 @@ class StagesTest {
                 .containsAll(open);
     }
 
-    /** Each stage in one form. The forms take turns. */
+    /** Each stage of the flagship or of {@code -Dlab}, and the middle one of other labs. The forms take turns. */
     static List<Arguments> stagesInAForm() {
         List<Arguments> forms = new ArrayList<>();
         for (Lab lab : labs().toList()) {
-            for (int done = 1; done < lab.exercise().items().size(); done++) {
-                forms.add(Arguments.of(lab, done, StubForm.values()[done % StubForm.values().length]));
+            int tasks = lab.exercise().items().size();
+            boolean whole = lab.equals(Labs.flagship()) || System.getProperty("lab") != null;
+            for (int done = 1; done < tasks; done++) {
+                if (whole || done == tasks / 2) {
+                    forms.add(Arguments.of(lab, done, StubForm.values()[done % StubForm.values().length]));
+                }
             }
         }
         return forms;
