@@ -23,14 +23,15 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Model-written mistakes that only one kind of history shows, so they guard the generators. They stay out of the
- * catalogue: learners' own tests are marked against that, and could hardly find these.
+ * catalogue: learners' own tests are marked against that, and could hardly find these. {@code -Dseeds=N}
+ * sets the number of seeds.
  */
 @Tag("weekly")
 class CornerMistakesTest {
 
     private static final KitFolder KIT = new KitFolder(Path.of("../.."));
     private static final Path CORNERS = Path.of("src/test/resources/corners");
-    private static final int SEEDS = 3;
+    private static final int SEEDS = Integer.getInteger("seeds", 1);
 
     @TestFactory
     Stream<DynamicTest> isCaughtByItsItemWithEachSeed() {

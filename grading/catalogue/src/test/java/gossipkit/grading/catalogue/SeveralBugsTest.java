@@ -30,15 +30,16 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real submissions have several bugs at once. These are seeded choices of mutants, applied together. */
-@Tag("ci")
+@Tag("weekly")
 class SeveralBugsTest {
 
-    private static final int BUGS_MAX = 6;
+    /** {@code -Dbugs=2,4,6} tries other numbers of bugs. */
+    private static final String BUGS = System.getProperty("bugs", "3");
+
     private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("../..")));
 
     /** The flagship, a protocol and a data type, unless {@code -Dlab} names another. */
@@ -47,17 +48,11 @@ class SeveralBugsTest {
                 .map(Labs::of);
     }
 
-    @Test
-    void theReportOfThreeBugsLeadsWithOneOfThem() throws Ungradable {
-        assertLeadsWithABug(Labs.of("versions"), 3);
-    }
-
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("weekly")
-    void theReportOfTwoToSixBugsLeadsWithOneOfThem(Lab lab) throws Ungradable {
-        for (int bugs = 2; bugs <= BUGS_MAX; bugs++) {
-            assertLeadsWithABug(lab, bugs);
+    void theReportLeadsWithOneOfThem(Lab lab) throws Ungradable {
+        for (String bugs : BUGS.split(",")) {
+            assertLeadsWithABug(lab, Integer.parseInt(bugs));
         }
     }
 

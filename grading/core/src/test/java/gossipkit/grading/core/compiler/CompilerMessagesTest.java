@@ -65,18 +65,27 @@ class CompilerMessagesTest {
                     """)
     @Tag("ci")
     void newerJavaIsNamed(String what, int release, String code) {
-        int ofCourses = release <= 21 ? 21 : 25;
-        SubjectSources newer = Swim.inJava(JavaRelease.JAVA_17, sources(PACKAGE + "import java.util.*;\n" + code));
-        SubjectSources withTypo = Swim.inJava(
-                JavaRelease.JAVA_17,
-                sources(PACKAGE + "import java.util.*;\n" + code + " class Other { int n = typo; }"));
-
-        assertThat(errors(newer))
-                .startsWith("the submission needs a newer Java: it compiles for Java " + ofCourses
-                        + ", but the kit compiles Java 17\n");
-        assertThat(errors(withTypo))
+        assertThat(errorsInJava17(code + " class Other { int n = typo; }"))
                 .startsWith("Gate.java:3: " + what + " needs Java " + release + ", but the kit compiles Java 17\n")
                 .doesNotContain("--enable-preview", "-source 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            21 | class Gate { void f(String s) { switch (s) { case null -> {} default -> {} } } }
+            21 | class Gate { int n = Math.ceilDiv(7, 2); }
+            25 | class Gate { void f() { try { f(); } catch (Error _) {} } }
+            25 | class Gate { Object f(java.time.Instant i) { return i.until(i); } }
+            """)
+    @Tag("ci")
+    void codeWithoutOtherErrorsIsToldTheOldestReleaseOfCoursesThatCompilesIt(int release, String code) {
+        assertThat(errorsInJava17(code))
+                .startsWith("the submission needs a newer Java: it compiles for Java " + release
+                        + ", but the kit compiles Java 17\n");
+    }
+
+    private static String errorsInJava17(String code) {
+        return errors(Swim.inJava(JavaRelease.JAVA_17, sources(PACKAGE + "import java.util.*;\n" + code)));
     }
 
     @ParameterizedTest

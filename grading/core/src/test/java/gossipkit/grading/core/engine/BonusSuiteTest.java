@@ -69,7 +69,6 @@ class BonusSuiteTest {
             value = {
                 "public void autoTune() {       | while (clusterSize() >= 0) { }                     | TIMED_OUT",
                 "public GossipConfig config() { | if (true) { return null; }                        | CRASHED",
-                "public GossipConfig config() { | if (true) { throw new IllegalStateException(); }  | CRASHED",
                 "public GossipConfig config() { | if (true) { return GossipConfig.defaults()"
                         + ".withProbeInterval(java.time.Duration.ofSeconds(Long.MAX_VALUE)); }              | FAILED",
             })

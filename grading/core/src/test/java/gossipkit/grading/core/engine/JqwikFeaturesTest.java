@@ -82,8 +82,19 @@ class JqwikFeaturesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CORRECT", "NEVER_REPLACES"})
     void theKitAgreesWithPlainJqwikAndEachFailureReplays(Code code) throws Exception {
+        assertAgreesAndReplays(code);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DROPS_SOME_VALUES", "THROWS"})
+    @Tag("weekly")
+    void theKitAgreesOnRareBugsAndExceptionsToo(Code code) throws Exception {
+        assertAgreesAndReplays(code);
+    }
+
+    private void assertAgreesAndReplays(Code code) throws Exception {
         List<String> expected = passedUnderPlainJqwik(code);
         List<String> found = new ArrayList<>();
         Replay replay = new Replay(catalogue, new KillSwitch(KillSwitch.limit()));

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +46,12 @@ class AssertionSearchTest {
                 void example() { assert checkout(); Runnable later = () -> Assertions.fail(); }
                 %s
             }""";
+
+    private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
+
+    /** Shared, since opening the class path takes longer than compiling a case. */
+    @AutoClose
+    private static final StandardJavaFileManager FILES = JAVAC.getStandardFileManager(null, null, null);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -82,9 +91,9 @@ class AssertionSearchTest {
     void eachWayToAssertCounts(boolean found, String members, @TempDir Path folder) throws IOException {
         Path source = Files.writeString(folder.resolve("Sample.java"), TESTS.formatted(members) + LAB);
         Path junit4 = Files.writeString(folder.resolve("Test.java"), JUNIT_4);
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", source.toString(), junit4.toString()))
-                .isZero();
+        assertThat(JAVAC.getTask(null, FILES, null, List.of("-proc:none"), null, FILES.getJavaFileObjects(source, junit4))
+                        .call())
+                .isTrue();
         ClassNode type = ClassFiles.parse(Files.readAllBytes(folder.resolve("Sample.class")));
         Map<String, byte[]> lab = new HashMap<>();
         for (String name : List.of("Given", "Strict", "Full", "Rule", "Usual", "Tested")) {

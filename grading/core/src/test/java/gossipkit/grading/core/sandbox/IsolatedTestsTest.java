@@ -63,6 +63,7 @@ class IsolatedTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aTestThatNeverEndsIsStoppedAndCostsTheOthersNothing() throws Exception {
         Map<String, TestResult> results = ungated("""
                 @Test void loops() { while (true) { member(); } }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limit of CPU time holds where there is no /proc. */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class OtherSystemsTest {
 
@@ -45,7 +45,6 @@ class OtherSystemsTest {
     }
 
     @Test
-    @Tag("weekly")
     void onWindowsEndlessWorkInsideTheJdkTimesOut() throws Ungradable {
         assertTimesOut(ImitatedSystem.WINDOWS);
     }

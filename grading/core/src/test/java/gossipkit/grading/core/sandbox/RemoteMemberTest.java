@@ -61,7 +61,7 @@ class RemoteMemberTest {
     }
 
     @Test
-    void itReturnsWhatTheSubjectReturns() throws Ungradable {
+    void itReturnsAndRefusesWhatTheSubjectDoes() throws Ungradable {
         try (LoadedSubject there = reference()) {
             MembershipProtocol here = member(new Subjects().load("solution"));
             MembershipProtocol remote = member(there);
@@ -73,12 +73,7 @@ class RemoteMemberTest {
             assertThat(remote.clusterSize()).isEqualTo(1);
             assertThat(remote.leave()).isEqualTo(here.leave());
             assertThat(remote.aliveMembers()).isEmpty();
-        }
-    }
 
-    @Test
-    void nullGoesThroughAndIsRefusedThere() throws Ungradable {
-        try (LoadedSubject there = reference()) {
             MembershipProtocol member = member(there);
             assertThatThrownBy(() -> member.handleTimer(null)).isExactlyInstanceOf(NullPointerException.class);
             assertThatThrownBy(() -> member.bootstrap(java.util.Arrays.asList((Address) null)))

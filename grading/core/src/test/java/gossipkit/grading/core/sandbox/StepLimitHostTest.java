@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("weekly")
 class StepLimitHostTest {
 
     private final Lab lab = Labs.of("versions");
