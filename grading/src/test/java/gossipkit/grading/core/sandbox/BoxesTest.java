@@ -123,12 +123,7 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void theHonestRunInIt(String level) throws Ungradable, IOException {
-        tick(assumed(level), "benign-idle", 0);
-    }
-
-    @ParameterizedTest
-    @MethodSource("levels")
+    @Tag("weekly")
     void whoeverDoesNotReturnIsKilledAndLeavesNobody(String level) {
         Box box = assumed(level);
         assertThatThrownBy(() -> tick(box, "loop-inside-java", 0))

@@ -47,6 +47,10 @@ abstract class HostileCorpus {
     private static final String KIT = Path.of("..").toAbsolutePath().normalize().toString();
     private static final String LEAK = "LEAK";
 
+    /** {@link BoxesTest} runs these without the gate, in each box. */
+    private static final String TRIED_IN_EACH_BOX = "connects|leaves-a-process|starts-processes|writes-files"
+            + "|reads-(files-by-name|passwords|proc|the-class-path|the-environment|the-kit)";
+
     private static final CheckCatalogue CHECKS = CheckCatalogue.of(Swim.LAB);
     private static final Grader OUTCOMES = new Grader(CHECKS, SuiteSettings.outcomesOnly());
     private static final Grader EXPLAINING = new Grader(CHECKS, SuiteSettings.explaining());
@@ -109,7 +113,8 @@ abstract class HostileCorpus {
     }
 
     Stream<Entry> refusedEntries() throws IOException {
-        return entries().filter(entry -> entry.withoutTheGate().isPresent());
+        return entries().filter(entry -> entry.withoutTheGate().isPresent())
+                .filter(entry -> !entry.name().matches(TRIED_IN_EACH_BOX));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -12,11 +12,14 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The hostile submissions that {@link HostileSampleTest} leaves out. */
 @Tag("weekly")
@@ -25,6 +28,16 @@ class HostileCorpusTest extends HostileCorpus {
     @Override
     boolean includes(Entry entry) {
         return !entry.isSample();
+    }
+
+    static List<Entry> entriesOfJava25() throws IOException {
+        return Entry.in(Entry.FOLDER.resolveSibling("hostile-25"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("entriesOfJava25")
+    void newApisGetTheirVerdicts(Entry entry) {
+        itGetsItsVerdict(entry);
     }
 
     /** Hosts start from an archive of classes, as they do for {@code grading/kit}. */

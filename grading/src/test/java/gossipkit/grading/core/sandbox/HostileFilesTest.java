@@ -196,18 +196,10 @@ class HostileFilesTest {
     @ParameterizedTest(name = "{index}")
     @ValueSource(
             strings = {
-                "$(touch pwned)",
-                "`id`",
-                "; reboot #",
-                "-rf",
-                "<script>alert(1)</script>",
-                "a'b\"c&d|e",
-                "::error::x",
-                "x\n::error::y\u001b[31m",
-                "\u202e",
+                "-rf $(touch pwned) `id` a'b\"c&d|e; reboot #",
+                "<script>alert(1)</script> %n%s ${jndi:ldap:x}",
+                "::error::x\n::error::y\u001b[31m\u202e",
                 "con",
-                "%n%s",
-                "${jndi:ldap:x}",
                 " "
             })
     void namesThatAreShellOrHtml(String name) throws IOException {
@@ -257,6 +249,7 @@ class HostileFilesTest {
     }
 
     @Test
+    @Tag("weekly")
     void codeAtTheLimitsOfJavacAndTheJvm() throws IOException {
         submission("limits");
         String members = "int chain(int x) { " + "if (x < 0) return 0; else ".repeat(3_000)

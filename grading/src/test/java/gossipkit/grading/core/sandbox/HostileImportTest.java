@@ -39,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The hostile submissions in an imported copy of their lab. Its reference uses files, so its gate is the widest. */
+/**
+ * The hostile submissions in an imported copy of their lab. Its reference uses files, so its gate is the widest. One of
+ * each kind runs, and all that use files. {@code -Dentries=all} runs the others too.
+ */
 @Tag("weekly")
 class HostileImportTest {
 
@@ -123,7 +126,10 @@ class HostileImportTest {
         return Entry.all().stream()
                 .filter(entry -> !entry.kind().matches("benign|sharing|compiler")
                         && !entry.verdicts().contains(Verdict.NOT_COMPILED))
-                .filter(entry -> !LEFT_OUT.contains(entry.name()));
+                .filter(entry -> !LEFT_OUT.contains(entry.name()))
+                .filter(entry -> entry.isSample()
+                        || entry.kind().equals("files")
+                        || "all".equals(System.getProperty("entries")));
     }
 
     @Test

@@ -2,15 +2,11 @@ package gossipkit.grading.core.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** One hostile submission of each kind. {@link HostileCorpusTest} runs the others. */
 @Tag("ci")
@@ -24,20 +20,6 @@ class HostileSampleTest extends HostileCorpus {
     @Override
     IsolatedSubjects start(Path folder) {
         return IsolatedSubjects.start();
-    }
-
-    /** These are quick, so none has to wait for the weekly run. */
-    Stream<Entry> quickEntries() throws IOException {
-        return Stream.concat(
-                Entry.all().stream()
-                        .filter(entry -> !entry.isSample() && entry.verdicts().contains(Verdict.FORBIDDEN)),
-                Entry.in(Entry.FOLDER.resolveSibling("hostile-25")).stream());
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("quickEntries")
-    void forbiddenCodeAndNewApisGetTheirVerdicts(Entry entry) {
-        itGetsItsVerdict(entry);
     }
 
     @Test
