@@ -20,6 +20,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.fairness.swim.Choice;
+import gossipkit.grading.endtoend.subjects.WeeklySample;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
@@ -45,31 +46,41 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each correct design of {@code swim} gets the points of its tasks, and no accusation. {@code -Ddesigns=REGEX} chooses
- * the designs whose options contain a match, and {@code -DfirstSeed=N} other seeds.
+ * the designs whose options contain a match, and {@code -DfirstSeed=N} other seeds. {@code -Ddesigns=} runs
+ * all designs.
  */
 @Tag("ci")
 class FairnessTest {
 
     private static final int TASKS_OF_A_PASS = 7;
+    private static final int DESIGNS_IN_CI = 3;
     private static final Lab BY_PAGE = Swim.LAB.byPage().orElseThrow();
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("designs", "")).asPredicate();
 
     /** A fast idle timer makes a grade several times as long, so it is left to the weekly pairs. */
-    static Stream<Arguments> eachOption() {
+    private static Stream<Arguments> eachOption() {
         List<Map<Choice, String>> designs = Designs.withEachOption(Designs.ALL_TASKS);
         designs.forEach(design -> design.replace(Choice.IDLE_TIMERS, "every-10ms", "none"));
         return withSeeds(designs.stream());
     }
 
-    /** Each pair of options with all tasks, and each option with each smaller number of tasks. */
+    static Stream<Arguments> fewDesigns() {
+        return eachOption().limit(DESIGNS_IN_CI);
+    }
+
+    /**
+     * The options that CI leaves out. Then a sample of each pair of options with all tasks, and of each option with
+     * each smaller number of tasks. Its step is odd, so that the markings still take turns.
+     */
     static Stream<Arguments> manyDesigns() {
-        return withSeeds(Stream.concat(
+        Stream<Arguments> all = withSeeds(Stream.concat(
                 Designs.withEachPair().stream(),
                 IntStream.range(1, Designs.ALL_TASKS)
                         .mapToObj(Designs::withEachOption)
                         .flatMap(List::stream)));
+        return Stream.concat(eachOption().skip(DESIGNS_IN_CI), WeeklySample.oneIn(9, all, "designs"));
     }
 
     private static Stream<Arguments> withSeeds(Stream<Map<Choice, String>> designs) {
@@ -92,6 +103,7 @@ class FairnessTest {
     }
 
     @Test
+    @Tag("weekly")
     void relayingAfterLeaveWithIdleTicksCostsNothing() throws Ungradable {
         GradeReport report = gradeFairly(Map.of(Choice.LAST_TASK, "10", Choice.RELAY_SERVICE, "third-tick"), 1);
 
@@ -99,6 +111,7 @@ class FairnessTest {
     }
 
     @Test
+    @Tag("weekly")
     void aPlainQueuePassesAndIsToldItsLimit() throws Ungradable {
         GradeReport report = gradeFairly(
                 Map.of(
@@ -153,8 +166,8 @@ class FairnessTest {
     }
 
     @ParameterizedTest
-    @MethodSource("eachOption")
-    void eachOptionGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
+    @MethodSource("fewDesigns")
+    void aDesignWithAllTasksGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(markingOf(seed), design, seed, SuiteSettings.outcomesOnly())
                         .score())
                 .isEqualTo(Points.of(100));

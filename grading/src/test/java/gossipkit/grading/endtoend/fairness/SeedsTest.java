@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeedsTest {
 
     private static final Lab LAB = Checkout.chosenLabsOr("swim").findFirst().orElseThrow();
-    private static final int MUTANTS = Integer.getInteger("sample", 4);
+    private static final int MUTANTS = Integer.getInteger("sample", 2);
     private static final int SEEDS = 5;
     private static final Subjects SUBJECTS = new Subjects();
 

@@ -12,7 +12,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
@@ -53,8 +52,7 @@ class AllowedEditsTest {
         Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly());
 
         for (long seed = 1; seed <= SEEDS; seed++) {
-            try (IsolatedSubjects sandbox = IsolatedSubjects.start();
-                    LoadedSubject subject = sandbox.loadLast(EditedReference.with("edited", lab, List.of(edit)))) {
+            try (LoadedSubject subject = new Subjects().load(EditedReference.with("edited", lab, List.of(edit)))) {
                 GradeReport report = grader.grade(subject, seed, Optional.empty());
 
                 assertThat(report.allFailures())

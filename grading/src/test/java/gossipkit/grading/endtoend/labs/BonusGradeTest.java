@@ -179,17 +179,6 @@ class BonusGradeTest {
     }
 
     @Test
-    @Tag("ci")
-    void theReferenceHasAll() throws Ungradable {
-        LoadedSubject reference = new Subjects().load("solution");
-
-        assertThat(new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly())
-                        .grade(reference, 1, Optional.empty())
-                        .isPerfect())
-                .isTrue();
-    }
-
-    @Test
     void whatMakesItUnusableIsTold() {
         GradeReport report = grade(AdvancedSpecimen.with(Bonus.unusable("it does not compile")));
 

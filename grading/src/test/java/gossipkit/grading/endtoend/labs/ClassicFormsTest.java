@@ -28,6 +28,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.endtoend.subjects.WeeklySample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A classic mistake is named in each of its forms. A form is a model-written diff against the reference, and its name
  * begins with the mistake's letter, or with {@code none} if it only resembles one. {@code -Dlab=LAB} chooses a lab,
- * {@code -Dforms=REGEX} the forms whose names contain a match, and {@code -Dseeds=N} the number of seeds.
+ * {@code -Dforms=REGEX} the forms whose names contain a match, and {@code -Dseeds=N} the number of seeds. Unless
+ * a lab or forms are chosen, one case in three runs.
  */
 @Tag("weekly")
 class ClassicFormsTest {
@@ -65,12 +67,13 @@ class ClassicFormsTest {
 
     /** {@link #aWholeGradeNamesIt} has the other forms. */
     static Stream<Arguments> forms() {
-        return labs().flatMap(Lab::withEachSetOfChecks)
+        Stream<Arguments> all = labs().flatMap(Lab::withEachSetOfChecks)
                 .flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
                         .map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
                         .filter(name -> lab.id().equals("swim") || name.startsWith("none-"))
                         .map(name -> Arguments.of(lab, name)));
+        return WeeklySample.oneIn(3, all, "lab", "forms");
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -93,11 +96,12 @@ class ClassicFormsTest {
 
     /** Swim has too many forms to grade each one whole. */
     static Stream<Arguments> mutantsAndForms() {
-        return labs().flatMap(lab -> (lab.equals(Labs.flagship()) ? Stream.of(MUTANTS) : Stream.of(MUTANTS, FORMS))
+        Stream<Arguments> all = labs().flatMap(lab -> (lab.equals(Labs.flagship()) ? Stream.of(MUTANTS) : Stream.of(MUTANTS, FORMS))
                 .flatMap(folder -> CourseFolder.entries(folder.resolve(lab.id())).stream())
                 .filter(file -> file.toString().endsWith(".diff")
                         && CHOSEN.test(file.getFileName().toString()))
                 .flatMap(diff -> letterOf(diff).map(letter -> Arguments.of(lab, diff, letter)).stream()));
+        return WeeklySample.oneIn(3, all, "lab", "forms");
     }
 
     private static Optional<String> letterOf(Path diff) {

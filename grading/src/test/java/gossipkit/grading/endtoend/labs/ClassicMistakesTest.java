@@ -14,29 +14,27 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
-/** Nobody passes with one of the classic mistakes. {@link ClassicFormsTest} grades each of their forms. */
+/** Nobody passes with one of the classic mistakes. {@link ClassicFormsTest} grades their other forms. */
 class ClassicMistakesTest {
 
     private final CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
 
-    @ParameterizedTest
-    @CsvSource({"no-incarnation-bump, B", "timeout-ignores-the-ack, F"})
+    @Test
     @Tag("ci")
-    void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
+    void nobodyPassesWithOneAndTheFirstLineSaysWhy() {
         Subjects subjects = new Subjects(KitFolder.find());
         Equipment equipment = new Equipment(
                 subjects, subjects, IsolatedSubjects::start, lab -> checks, SuiteSettings.outcomesOnly(), List::of);
         StringWriter out = new StringWriter();
 
         int status =
-                Kit.commandLine(equipment).setOut(new PrintWriter(out, true)).execute("grade", "mutant:" + mutant);
+                Kit.commandLine(equipment).setOut(new PrintWriter(out, true)).execute("grade", "mutant:timeout-ignores-the-ack");
 
         assertThat(status).isOne();
         assertThat(out.toString().lines().findFirst().orElseThrow())
-                .matches("not passed: \\d\\d\\.\\d of 100\\. Task \\d+ prevents a pass: [^()]+ \\(classic mistake "
-                        + letter + "\\)");
+                .matches("not passed: \\d\\d\\.\\d of 100\\. Task \\d+ prevents a pass: [^()]+"
+                        + " \\(classic mistake F\\)");
     }
 }

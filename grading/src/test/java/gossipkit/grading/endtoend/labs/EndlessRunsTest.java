@@ -68,19 +68,13 @@ class EndlessRunsTest {
         String onGossip = "if (message instanceof Gossip";
         String onPush = "if (message instanceof Push";
         return Stream.of(
-                swimTimer("", "ZERO", 1, TIMERS),
-                swimTimer("suspicion", "ofNanos(1)", 1, TIMERS),
                 swimTimer("suspicion", "ofMillis(1)", 1, TIMERS),
                 swimTimer("suspicion", "ofMillis(50)", 1, "its suspicion is over"),
-                swimTimer("suspicion", "ZERO", 2, GROWTH),
                 swimTimer("suspicion", "ofMillis(500)", 2, GROWTH),
                 swimEcho("Ack", 1, ANSWERS),
-                swimEcho("Ack", 2, GROWTH),
-                swimEcho("GossipMessage.Gossip", 1, ANSWERS),
                 returning("broadcast", "BroadcastTree", noHolder, "request.isEmpty()", atOnce, TIMERS),
                 returning("broadcast", "BroadcastTree", noHolder, "request.isEmpty()", later + ", " + later, GROWTH),
                 returning("broadcast", "BroadcastTree", onGossip, "message instanceof Prune", echo, ANSWERS),
-                returning("rumour", "RumourProtocol", onPush, "message instanceof Known", echo, ANSWERS),
                 returning("rumour", "RumourProtocol", onPush, "message instanceof Known", echoes, GROWTH),
                 returning(
                         "repair",

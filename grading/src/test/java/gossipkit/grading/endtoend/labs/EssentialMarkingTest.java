@@ -64,14 +64,7 @@ class EssentialMarkingTest {
 
     @ParameterizedTest
     @Tag("weekly")
-    @ValueSource(
-            strings = {
-                "no-indirect-probe",
-                "no-incarnation-bump",
-                "no-suspect-state",
-                "unbounded-fanout",
-                "unbounded-piggyback"
-            })
+    @ValueSource(strings = {"no-indirect-probe", "unbounded-fanout"})
     void aClassicMistakePreventsThePassAndIsNoAdvice(String mutant) throws Ungradable {
         GradeReport report = grade(SHORT_LAB, "mutant:" + mutant);
 

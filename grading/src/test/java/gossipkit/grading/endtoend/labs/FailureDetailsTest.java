@@ -10,12 +10,16 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure shows the member's state and what it printed, with the same bytes at home and in a sandbox. */
 @Tag("ci")
 class FailureDetailsTest {
+
+    @AutoClose
+    private static final BothIsolations BOTH = new BothIsolations();
 
     @Test
     void aMemberThatKeepsWhatIsOverIsShownWithItsRumoursAndItsOutput() throws Ungradable {
@@ -69,13 +73,11 @@ class FailureDetailsTest {
 
     @Test
     void aRunKeepsItsNumbersAfterTheCheckHasPlayedAControlRun() throws Ungradable {
-        try (BothIsolations both = new BothIsolations()) {
-            assertThat(both.grade(both.find("mutant:asks-the-dead"), Optional.of("peers"))
-                            .allFailures())
-                    .anyMatch(CheckReport::history)
-                    .allSatisfy(check ->
-                            assertThat(check.diagram().orElseThrow().text()).contains("[1] "));
-        }
+        assertThat(BOTH.grade(BOTH.find("mutant:asks-the-dead"), Optional.of("peers"))
+                        .allFailures())
+                .anyMatch(CheckReport::history)
+                .allSatisfy(check ->
+                        assertThat(check.diagram().orElseThrow().text()).contains("[1] "));
     }
 
     @Test
@@ -100,8 +102,6 @@ class FailureDetailsTest {
     }
 
     private static GradeReport grade(String lab, String item, String text, String instead) throws Ungradable {
-        try (BothIsolations both = new BothIsolations()) {
-            return both.grade(both.referenceBut(lab, text, instead), Optional.of(item));
-        }
+        return BOTH.grade(BOTH.referenceBut(lab, text, instead), Optional.of(item));
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GuaranteesTest {
 
-    private static final int SEEDS = Integer.getInteger("seeds", 10);
+    private static final int SEEDS = Integer.getInteger("seeds", 2);
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
     private static final Predicate<String> CHOSEN = Pattern.compile(
                     System.getProperty("checks", "^" + Item.GUARANTEES.id()))

@@ -57,7 +57,10 @@ class OtherOrderTest {
     @ParameterizedTest
     @ValueSource(strings = {"updates-in-no-order", "the-object-is-the-number", "a-choice-by-luck", "numbers-by-chance"})
     void identityHashCodesCostTheirRule(String mutant) throws Ungradable {
-        onlyFailure(BOTH.grade(BOTH.find("mutant:" + mutant), Optional.empty()));
+        SubjectSources sources = BOTH.find("mutant:" + mutant);
+        String check = sources.lab().exercise().determinism().orElseThrow().check();
+
+        onlyFailure(BOTH.grade(sources, Optional.of(check.substring(0, check.indexOf('.')))));
     }
 
     private static CheckReport onlyFailure(GradeReport report) {

@@ -199,16 +199,10 @@ class PageClausesTest {
     }
 
     @Test
-    void aTaskNeedsNoDeathThatACourseHasDropped() throws Ungradable {
+    void aMissingDeathCostsNoLaterTaskAndACohortNamesItAfterNoDetailedRule() throws Ungradable {
         GradeReport report = grade(SuiteSettings.outcomesOnly(), List.of(TO_DEATH, "later -> {}"));
 
         assertThat(report.items().subList(7, 10)).allMatch(ItemReport::isFull);
-    }
-
-    @Test
-    void aCohortNamesNoMistakeAfterADetailedRule() throws Ungradable {
-        GradeReport report = grade(SuiteSettings.outcomesOnly(), List.of(TO_DEATH, "later -> {}"));
-
         assertThat(Entry.of("ada", "ada", report, Optional.empty(), OptionalLong.empty())
                         .mistakes())
                 .contains("dead_transition.a-suspicion-that-runs-out-is-death")

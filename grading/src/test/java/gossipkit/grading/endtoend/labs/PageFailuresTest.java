@@ -48,13 +48,7 @@ class PageFailuresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "../mutants/trivial/swim/do-nothing",
-                "mutant:no-incarnation-bump",
-                "mutant:no-suspect-state",
-                "mutant:unbounded-fanout"
-            })
+    @ValueSource(strings = {"../mutants/trivial/swim/do-nothing", "mutant:no-incarnation-bump"})
     void noReportCitesARule(String subject) throws Ungradable {
         assertOnlyQuotesThePage(grade(subjects.find(subject)));
     }

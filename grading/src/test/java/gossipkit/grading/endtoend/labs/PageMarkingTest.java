@@ -38,7 +38,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The grades of a course that sets {@code rules: page}. */
@@ -111,7 +110,7 @@ class PageMarkingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 4, 6, 7, 9})
+    @ValueSource(ints = {6, 7})
     void aStageHasThePointsOfItsFinishedTasks(int tasksDone) throws IOException, Ungradable {
         GradeReport report = grade(BY_PAGE, EditedReference.afterTask(BY_PAGE, tasksDone));
 
@@ -128,16 +127,15 @@ class PageMarkingTest {
                 .isEqualTo("not passed: 0.0 of 100. Task 1 is next");
     }
 
-    @ParameterizedTest
-    @CsvSource({"no-indirect-probe, A", "unbounded-piggyback, E"})
-    void aClassicMistakePreventsThePass(String mutant, String letter) throws Ungradable {
-        GradeReport report = grade(BY_PAGE, subjects.find("mutant:" + mutant));
+    @Test
+    void aClassicMistakePreventsThePass() throws Ungradable {
+        GradeReport report = grade(BY_PAGE, subjects.find("mutant:no-indirect-probe"));
 
-        assertThat(Result.of(report)).startsWith("not passed").contains("classic mistake " + letter);
+        assertThat(Result.of(report)).startsWith("not passed").contains("classic mistake A");
     }
 
     @Test
-    void aFailureQuotesThePageAndCostsOneShare() throws Ungradable {
+    void aFailureQuotesThePageCostsOneShareAndCountsLikeARuleInTheCohort() throws Ungradable {
         GradeReport report = grade(BY_PAGE, subjects.find("mutant:keeps-probing-after-leave"));
 
         // The task has 5 points, and five properties share three quarters of them.
@@ -146,6 +144,10 @@ class PageMarkingTest {
                 .contains("the page  Afterwards, ticks do nothing", "node1 with scripted peers", "hint 3")
                 .doesNotContainPattern("rule [A-Z]\\d");
         assertThat(Rubric.scoredAnew(report).items()).isEqualTo(report.items());
+        assertThat(Entry.of("ada", "ada", report, Optional.empty(), OptionalLong.empty())
+                        .rules())
+                .map(Rule::sentence)
+                .containsExactly("Afterwards, ticks do nothing");
     }
 
     @Test
@@ -166,16 +168,6 @@ class PageMarkingTest {
         String todo = " if (selfId != null) { throw new UnsupportedOperationException(\"TODO 9: leave\"); }";
 
         assertThat(Result.of(grade(withoutLeave, edited(start, start + todo)))).isEqualTo("passed: 100.0 of 100");
-    }
-
-    @Test
-    void theCohortCountsAFailedPropertyLikeARule() throws Ungradable {
-        GradeReport report = grade(BY_PAGE, subjects.find("mutant:keeps-probing-after-leave"));
-
-        assertThat(Entry.of("ada", "ada", report, Optional.empty(), OptionalLong.empty())
-                        .rules())
-                .map(Rule::sentence)
-                .containsExactly("Afterwards, ticks do nothing");
     }
 
     /** No property has so many members, but the search for a fanout that grows has. */

@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -119,9 +118,18 @@ class PlantedLoopsTest {
         assertThat(whole).isEqualTo(alone);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"ENDLESS", "FILLS_MEMORY"})
-    void aLimitCostsWhatAnExceptionInThatCallCosts(Loop loop) throws Ungradable {
+    @Test
+    void anEndlessLoopCostsWhatAnExceptionInThatCallCosts() throws Ungradable {
+        assertCostsWhatAnExceptionCosts(Loop.ENDLESS);
+    }
+
+    @Test
+    @Tag("weekly")
+    void aFullMemoryCostsWhatAnExceptionInThatCallCosts() throws Ungradable {
+        assertCostsWhatAnExceptionCosts(Loop.FILLS_MEMORY);
+    }
+
+    private static void assertCostsWhatAnExceptionCosts(Loop loop) throws Ungradable {
         Site compare = siteOf("compare");
 
         assertThat(pointsOf(plant(compare, loop.statement))).isEqualTo(pointsOf(plant(compare, THROW)));

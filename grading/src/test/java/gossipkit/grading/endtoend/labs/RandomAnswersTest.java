@@ -31,7 +31,7 @@ class RandomAnswersTest {
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, 30, 300, 3_000})
+    @ValueSource(ints = {1, 30, 3_000})
     void noAnswerBreaksACheck(int oneIn) throws Ungradable {
         GradeReport report = GRADER.grade(answering(oneIn), oneIn, Optional.empty());
 

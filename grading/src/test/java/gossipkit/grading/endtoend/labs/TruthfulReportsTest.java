@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.PitMutants;
+import gossipkit.grading.endtoend.subjects.WeeklySample;
 import gossipkit.grading.mutation.Contradictions;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.mutation.expectations.Expectations;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * No report has {@link Contradictions} or untrue {@link Expectations}. {@code FailureRecordsOfKitTest} reads those of
- * the written mutants. {@code -Dlab=LAB} chooses a lab.
+ * the written mutants. {@code -Dlab=LAB} chooses a lab, and all of its mutants in place of one in eight.
  */
 @Tag("weekly")
 class TruthfulReportsTest {
@@ -38,7 +39,10 @@ class TruthfulReportsTest {
         CompiledSubject variant =
                 subjects.compile(Samples.right(lab, subjects.kit()).get(1));
 
-        assertThat(contradictions(lab, PitMutants.of(variant))).isEmpty();
+        List<CompiledSubject> mistakes =
+                WeeklySample.oneIn(8, PitMutants.of(variant).stream(), "lab").toList();
+
+        assertThat(contradictions(lab, mistakes)).isEmpty();
     }
 
     private List<String> contradictions(Lab lab, List<CompiledSubject> mistakes) throws Ungradable {

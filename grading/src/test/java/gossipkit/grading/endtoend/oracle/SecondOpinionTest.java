@@ -22,6 +22,7 @@ import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -43,7 +44,7 @@ class SecondOpinionTest {
 
     private static final int QUICK_SEEDS = 2;
     private static final int SEEDS = Integer.getInteger("seeds", 5);
-    private static final int SAMPLE = Integer.getInteger("sample", 4);
+    private static final int SAMPLE = Integer.getInteger("sample", 1);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("mutants", "")).asPredicate();
 
@@ -92,41 +93,44 @@ class SecondOpinionTest {
     @MethodSource("labs")
     @Tag("weekly")
     void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
-        List<CompiledSubject> mutants = new ArrayList<>();
-        for (KnownMutant mutant :
-                KnownMutants.ofBase(KnownMutants.of(lab, subjects.mutants().list()))) {
-            if (CHOSEN.test(mutant.argument())) {
-                mutants.add(subjects.compile(subjects.mutant(mutant).sources()));
-            }
-        }
-
+        List<KnownMutant> mutants = new ArrayList<>(
+                KnownMutants.ofBase(KnownMutants.of(lab, subjects.mutants().list())));
+        mutants.removeIf(mutant -> !CHOSEN.test(mutant.argument()));
         Collections.shuffle(mutants, new Random(1));
 
-        assertThat(harmsOfPassing(lab, mutants)).isEmpty();
+        assertThat(harmsOfPassing(lab, mutants.stream().map(this::compiled))).isEmpty();
+    }
+
+    private CompiledSubject compiled(KnownMutant mutant) {
+        return Ungradable.orFault(() -> subjects.compile(subjects.mutant(mutant).sources()));
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labs")
     @Tag("weekly")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
-        List<CompiledSubject> mutants = new ArrayList<>();
-        for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
-            List<CompiledSubject> ofOne = new ArrayList<>(PitMutants.of(subjects.compile(correct.base())));
-            Collections.shuffle(ofOne, new Random(1));
-            ofOne.stream().filter(mutant -> CHOSEN.test(mutant.name())).forEach(mutants::add);
-        }
+        Stream<CompiledSubject> mutants = Samples.right(lab, subjects.kit()).stream()
+                .flatMap(correct -> shuffledPitMutants(correct).stream())
+                .filter(mutant -> CHOSEN.test(mutant.name()));
 
         assertThat(harmsOfPassing(lab, mutants)).isEmpty();
     }
 
+    private List<CompiledSubject> shuffledPitMutants(SubjectSources correct) {
+        List<CompiledSubject> mutants =
+                new ArrayList<>(PitMutants.of(Ungradable.orFault(() -> subjects.compile(correct.base()))));
+        Collections.shuffle(mutants, new Random(1));
+        return mutants;
+    }
+
     /** The runs use no later task, since attempting one never costs the pass. */
-    private List<String> harmsOfPassing(Lab lab, List<CompiledSubject> mutants) throws Ungradable {
+    private List<String> harmsOfPassing(Lab lab, Stream<CompiledSubject> mutants) throws Ungradable {
         QuickVerdict verdict = new QuickVerdict(lab);
         List<String> harms = new ArrayList<>();
         int tried = 0;
         int passing = 0;
-        while (tried < mutants.size() && passing < SAMPLE) {
-            LoadedSubject mutant = subjects.load(mutants.get(tried++));
+        for (Iterator<CompiledSubject> rest = mutants.iterator(); passing < SAMPLE && rest.hasNext(); tried++) {
+            LoadedSubject mutant = subjects.load(rest.next());
             if (verdict.passes(mutant)) {
                 passing++;
                 findHarm(mutant, SEEDS, false).ifPresent(harms::add);

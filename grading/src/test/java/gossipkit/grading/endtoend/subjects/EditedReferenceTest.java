@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,10 +27,20 @@ class EditedReferenceTest {
 
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.fixtures.Checkout#chosenLabs")
-    void eachDiffOfTheKitsTestsCompiles(Lab lab) throws IOException, Ungradable {
+    void eachStageCompiles(Lab lab) throws IOException, Ungradable {
         for (int done = 1; done < lab.exercise().items().size(); done++) {
             assertCompiles(EditedReference.afterTask(lab, done));
         }
+    }
+
+    /** One small lab, unless {@code -Dlab} names the lab whose reference has changed. */
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabsOr("versions");
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void eachDiffOfTheKitsTestsCompiles(Lab lab) throws IOException, Ungradable {
         SubjectSources reference = subjects.reference(lab).sources();
         for (String folder : List.of("grading/src/test/resources/", "grading/catalogue/src/test/resources/")) {
             for (Map.Entry<String, Path> file :
