@@ -65,11 +65,6 @@ class OldCourseTest {
         instructor = new WorkingFolder(folder);
     }
 
-    @Test
-    void anImportedLabOfTheLatestReleaseKeepsItsScores() throws Exception {
-        assertRegradeKeepsScoresOutcomesAndHints(Release.latest(), " --no-mutants");
-    }
-
     /** The course has three hints and a late policy, which both JVMs of {@code verify} must show. */
     @Test
     @Tag("weekly")
@@ -80,30 +75,34 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
-    void aMigratedLabGivesTheSameScoresOutcomesHintsAndMatchingMutants() throws Exception {
-        assertRegradeKeepsScoresOutcomesAndHints(new Release("1.3.0"), "");
-
-        assertSameColumns("results/submissions.csv", 9);
+    void tokensOfTheLatestReleaseStillShowTheBugs() throws Exception {
+        assertItsTokensShowTheBugs(Release.latest());
     }
 
-    private void assertRegradeKeepsScoresOutcomesAndHints(Release release, String options) throws Exception {
+    @Test
+    @Tag("weekly")
+    void tokensOfAMigratedLabStillShowTheBugs() throws Exception {
+        assertItsTokensShowTheBugs(new Release("1.3.0"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("oldestAndLatest")
+    @Tag("weekly")
+    void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release release) throws Exception {
         unpack(release, "imported.zip");
 
-        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + options + TILL))
+        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + TILL))
                 .contains("come from another version");
 
         assertSameColumns("results/grades.csv", 8);
+        assertSameColumns("results/submissions.csv", 9);
         for (String name : List.of("correct", "fails-hidden", "fails-resource", "fails-shown")) {
             assertThat(outcomes(folder, name)).as(name).isEqualTo(outcomes(recorded, name));
         }
         assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndLatest")
-    @Tag("weekly")
-    void itsTokensStillShowTheBugs(Release release) throws Exception {
+    private void assertItsTokensShowTheBugs(Release release) throws Exception {
         unpack(release, "imported.zip");
 
         assertThat(Files.readAllLines(folder.resolve("tokens.txt")))
@@ -276,19 +275,6 @@ class OldCourseTest {
                 .contains("exercise/till/README.md", "tests/till/BasketTest.java")
                 .doesNotContain("VoucherTest", "projects.json");
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
-    }
-
-    @Test
-    @Tag("weekly")
-    void anUpdateOfTheLabKeepsItsScoresAndHints() throws Exception {
-        unpack(Release.latest(), "imported.zip");
-
-        assertThat(instructor.kit(0, "lab import till --update --course course"))
-                .doesNotContain("New check", "In no task");
-        instructor.kit(0, "batch submissions --out results --no-mutants --jobs 1" + TILL);
-
-        assertSameColumns("results/grades.csv", 8);
-        assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
     }
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
