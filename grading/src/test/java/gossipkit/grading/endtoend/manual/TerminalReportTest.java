@@ -31,7 +31,8 @@ class TerminalReportTest {
     private final Subjects subjects = new Subjects();
 
     @ParameterizedTest
-    @ValueSource(strings = {"mutant:unbounded-piggyback", "mutant:a-newcomer-shifts-the-turn"})
+    @ValueSource(
+            strings = {"mutant:no-indirect-probe", "mutant:unbounded-piggyback", "mutant:a-newcomer-shifts-the-turn"})
     @Tag("weekly")
     void theLastRowsOfASampleAreEnoughToActOn(String mutant) throws Ungradable {
         GradeReport report = grade(subjects.load(mutant));
