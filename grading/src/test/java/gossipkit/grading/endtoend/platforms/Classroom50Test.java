@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +34,8 @@ import org.tukaani.xz.XZInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The bundle, run as the runner of Classroom 50 runs it. */
-@Tag("ci")
+/** The bundle, run as the runner of Classroom 50 runs it. Compressing it takes minutes. */
+@Tag("weekly")
 @DisabledOnOs(OS.WINDOWS)
 class Classroom50Test {
 
@@ -107,30 +106,6 @@ class Classroom50Test {
     }
 
     @Test
-    void aFaultOfTheGraderIsNoScore() throws Exception {
-        Files.writeString(checkout.resolve("result.json"), "{\"score\": 1000}");
-
-        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+NoSuchFlag")).status()).isNotZero();
-        assertThat(checkout.resolve("result.json")).doesNotExist();
-    }
-
-    @Test
-    void onTheRunnerAFaultOfTheGraderIsAnErrorWithAnApology(@TempDir Path runner) throws Exception {
-        Map<String, String> environment = new HashMap<>(RUNNER);
-        environment.put("JAVA_TOOL_OPTIONS", "-XX:+NoSuchFlag");
-        environment.put("GITHUB_OUTPUT", runner.resolve("outputs").toString());
-
-        assertThat(run(environment).status())
-                .as("with any other, the runner shows 0/0")
-                .isZero();
-        assertThat(runner.resolve("outputs")).content().startsWith("status=error\nsummary=The grader itself failed");
-        assertThat(checkout.resolve("release-body.md")).content().contains("not your grade");
-        assertThat(checkout.resolve("result.json"))
-                .as("the runner insists on one")
-                .exists();
-    }
-
-    @Test
     void theBundleHasNothingSecretAndFitsTheRunnersLimit() throws IOException {
         List<String> names = new ArrayList<>();
         addNamesIn(Files.readAllBytes(bundle.resolve("gossip-kit.zip")), names);
@@ -157,17 +132,13 @@ class Classroom50Test {
     }
 
     private JsonNode result() throws Exception {
-        Script script = run(RUNNER);
-        assertThat(script.status()).as(script.lines().toString()).isZero();
-        return new JsonMapper().readTree(checkout.resolve("result.json").toFile());
-    }
-
-    private Script run(Map<String, String> environment) throws Exception {
-        return Script.run(
+        Script script = Script.run(
                 checkout,
                 List.of(
                         Programs.require("python3").toString(),
                         bundle.resolve("autograder.py").toString()),
-                environment);
+                RUNNER);
+        assertThat(script.status()).as(script.lines().toString()).isZero();
+        return new JsonMapper().readTree(checkout.resolve("result.json").toFile());
     }
 }

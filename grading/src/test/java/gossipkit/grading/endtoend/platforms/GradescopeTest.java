@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Platform;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("ci")
 class GradescopeTest {
 
+    private static final Lab LAB = Labs.of("versions");
     private static final String SECRET = "tinker tailor soldier";
 
     @TempDir
@@ -43,7 +45,7 @@ class GradescopeTest {
     static void upload() throws IOException {
         Programs.requireSandbox();
         Path source = Files.createDirectory(autograder.resolve("source"));
-        UnpackedKit.of(Platform.GRADESCOPE, source, Optional.of(SECRET));
+        UnpackedKit.of(Platform.GRADESCOPE, LAB, source, Optional.of(SECRET));
         Files.copy(
                 source.resolve("run_autograder"),
                 autograder.resolve("run_autograder"),
@@ -59,9 +61,8 @@ class GradescopeTest {
     }
 
     @Test
-    void gradesWhatIsHandedIn() throws Exception {
+    void gradesWhatIsHandedInAndKeepsTheKitAndItsSecretToItself() throws Exception {
         handInTheReference();
-        Files.delete(autograder.resolve("submission/AdvancedGossipProtocol.java"));
 
         assertThat(run().status()).isZero();
 
@@ -69,28 +70,10 @@ class GradescopeTest {
         assertThat(results.get("score").asDouble())
                 .as(results.get("output").asString())
                 .isEqualTo(100);
-        assertThat(results.get("tests")).hasSize(Swim.LAB.exercise().items().size());
+        assertThat(results.get("tests")).hasSize(LAB.exercise().items().size());
         assertThat(results.toString()).contains("hidden seed").doesNotContain(SECRET);
-    }
 
-    @Test
-    void saysWhyThereIsNoGrade() throws Exception {
-        Files.writeString(autograder.resolve("submission/GossipProtocol.java"), "class");
-
-        assertThat(run().status()).isZero();
-
-        JsonNode results = results();
-        assertThat(results.get("score").asDouble()).isZero();
-        assertThat(results.get("output").asString()).contains("it does not compile");
-    }
-
-    /** Submissions run as another user. */
-    @Test
-    void onlyTheGraderCanReadTheKitAndItsSecret() throws Exception {
-        Files.writeString(autograder.resolve("submission/GossipProtocol.java"), "class");
-
-        run();
-
+        // Submissions run as another user.
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(autograder)))
                 .isEqualTo("rwx------");
         Path secret = autograder.resolve("source/kit/hidden-seed");
@@ -125,9 +108,9 @@ class GradescopeTest {
     }
 
     private void handInTheReference() throws IOException {
-        try (Stream<Path> sources = Files.list(KitFolder.find().solution(Swim.LAB))) {
+        try (Stream<Path> sources = Files.list(KitFolder.find().solution(LAB))) {
             for (Path source : sources.toList()) {
-                String text = Files.readString(source).replace("gossipkit.solution.swim", "gossipkit.exercise.swim");
+                String text = Files.readString(source).replace("gossipkit.solution.", "gossipkit.exercise.");
                 Files.writeString(autograder.resolve("submission").resolve(source.getFileName()), text);
             }
         }

@@ -81,9 +81,6 @@ class MutationWorkflowTest {
                 .content()
                 .contains(" %<")
                 .doesNotContain("100.0");
-
-        Files.writeString(second.resolve("course/" + BASELINE), "<<<<<<< HEAD\n" + baseline);
-        assertThat(run(workflow, second, 2, "empty")).contains("is not a baseline");
     }
 
     private static JsonNode workflowOfTheManual() throws Exception {

@@ -105,7 +105,17 @@ class PlatformScoreTest {
     /** Its runner turns any other exit status than 0 into a score of 0/0. */
     private void assertClassroom50ShowsAnError(String grader) throws Exception {
         assertThat(autograde(grader).status()).isZero();
-        assertThat(Files.readAllLines(kit.resolve("outputs"))).startsWith("status=error");
+        assertThat(kit.resolve("outputs")).content().startsWith("status=error\nsummary=The grader itself failed");
+        assertThat(work.resolve("release-body.md")).content().contains("not your grade");
+        assertThat(work.resolve("result.json")).as("the runner insists on one").exists();
+    }
+
+    @Test
+    void withoutTheRunnerOfClassroom50AFaultLeavesNotEvenAForgedResult() throws Exception {
+        Files.writeString(work.resolve("result.json"), "{\"score\": 1000}");
+
+        assertThat(autograde("#!/bin/sh\nexit 4\n", Map.of()).status()).isNotZero();
+        assertThat(work.resolve("result.json")).doesNotExist();
     }
 
     @ParameterizedTest
@@ -152,13 +162,17 @@ class PlatformScoreTest {
     }
 
     private Script autograde(String grader) throws Exception {
-        Programs.require("python3");
-        Platform.CLASSROOM50.writeFiles(kit, Swim.LAB);
-        zip(grader);
         Map<String, String> runner = new HashMap<>();
         Stream.of("CLASSROOM", "ASSIGNMENT", "SUBMISSION_TAG", "COMMIT_URL", "RELEASE_URL", "REVIEW_URL")
                 .forEach(name -> runner.put(name, "some"));
         runner.put("GITHUB_OUTPUT", kit.resolve("outputs").toString());
+        return autograde(grader, runner);
+    }
+
+    private Script autograde(String grader, Map<String, String> runner) throws Exception {
+        Programs.require("python3");
+        Platform.CLASSROOM50.writeFiles(kit, Swim.LAB);
+        zip(grader);
         return Script.run(work, List.of("python3", kit.resolve("autograder.py").toString()), runner);
     }
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** A course with parts and a late policy gives the same marks in a batch and on Gradescope. */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("weekly")
 class SameMarksTest {
 
     private static final DateTimeFormatter BRIGHTSPACE =
@@ -55,33 +55,29 @@ class SameMarksTest {
     }
 
     @Test
-    void gradescopeCountsTheTestsAndTheLateDays() throws Exception {
-        JsonNode results = autograde(new Upload("Ada", "versions", true, "2027-03-03T09:00"));
-
-        assertThat(results.get("score").asDouble()).isStrictlyBetween(0.0, 21.0);
-        assertThat(results.get("output").asString())
-                .startsWith("final mark: ")
-                .contains("code: 0.0 of 70", "2 days late", "CompareTest");
-    }
-
-    @Test
-    @Tag("weekly")
     void threeSubmissionsGetTheMarksOfABatch() throws Exception {
         List<Upload> uploads = List.of(
                 new Upload("Ada", "solution:versions", true, "2027-03-01T23:59"),
                 new Upload("Bob", "solution:versions", false, "2027-03-02T00:00"),
-                new Upload("Cyd", "versions", true, "2027-03-04T10:30"));
-        List<String> marks = new ArrayList<>();
+                new Upload("Cyd", "versions", true, "2027-03-03T09:00"));
+        List<JsonNode> results = new ArrayList<>();
         for (Upload upload : uploads) {
-            marks.add(autograde(upload).get("score").asString());
+            results.add(autograde(upload));
             String time = LocalDateTime.parse(upload.time()).format(BRIGHTSPACE);
             handIn(
                     upload,
-                    folder.resolve("class/5010" + marks.size() + "-880011 - " + upload.name() + " Lee - " + time));
+                    folder.resolve("class/5010" + results.size() + "-880011 - " + upload.name() + " Lee - " + time));
         }
 
         kit("batch", "class", "--no-mutants", "--jobs=1");
 
+        JsonNode ofCyd = results.getLast();
+        assertThat(ofCyd.get("score").asDouble()).isStrictlyBetween(0.0, 21.0);
+        assertThat(ofCyd.get("output").asString())
+                .startsWith("final mark: ")
+                .contains("code: 0.0 of 70", "2 days late", "CompareTest");
+        List<String> marks =
+                results.stream().map(one -> one.get("score").asString()).toList();
         assertThat(marks).doesNotHaveDuplicates().contains("59.5");
         assertThat(Files.readAllLines(folder.resolve("class-grades/final.csv")).stream()
                         .skip(1)

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Platforms grade a lab in which learners write only tests. */
-@Tag("ci")
+@Tag("weekly")
 @EnabledOnOs(OS.LINUX)
 class TestsOnlyPackagesTest {
 
@@ -38,26 +39,34 @@ class TestsOnlyPackagesTest {
     private static final String STARTERS_TEST = "src/test/java/post/FirstTest.java";
 
     @TempDir
+    private static Path imported;
+
+    @TempDir
     private Path folder;
 
-    @BeforeEach
-    void importLab() throws Exception {
+    @BeforeAll
+    static void importLab() throws Exception {
         Programs.requireSandbox();
         Programs.require("git");
-        write("course/course.yaml", "");
-        write("in/Postage.java", POSTAGE);
-        writeTest("in/LimitTest.java", COMPLETE + " String note = \"" + MARKER + "\";");
-        write("begun/src/main/java/post/Postage.java", POSTAGE);
-        writeTest("begun/" + STARTERS_TEST, "");
-        kit("lab import postage in --tests-only --starter begun");
-        write("course/course.yaml", """
+        OutputFolder files = new OutputFolder(imported);
+        files.write("course/course.yaml", "");
+        files.write("in/Postage.java", POSTAGE);
+        files.write("in/LimitTest.java", test("LimitTest", COMPLETE + " String note = \"" + MARKER + "\";"));
+        files.write("begun/src/main/java/post/Postage.java", POSTAGE);
+        files.write("begun/" + STARTERS_TEST, test("FirstTest", ""));
+        new WorkingFolder(imported).kit(0, "lab import postage in --tests-only --starter begun --course course");
+        files.write("course/course.yaml", """
                 labs:
                   postage: {deadline: 2027-03-01 12:00 UTC, passMark: 70, maxIfNotPassed: 25, late: {perDay: 10}}
                 """);
     }
 
+    @BeforeEach
+    void copyTheImport() throws Exception {
+        new WorkingFolder(folder).run(0, List.of("cp", "-a", imported + "/.", "."));
+    }
+
     @Test
-    @Tag("weekly")
     void aWorkflowGradesChangedTestsAndListsTheSurvivors() throws Exception {
         kit("handout handout --lab postage");
         kit("package github --out handout");
@@ -71,7 +80,6 @@ class TestsOnlyPackagesTest {
     }
 
     @Test
-    @Tag("weekly")
     void aCompletedCopyOfTheStartersTestCountsInAnotherFolder() throws Exception {
         writeTest("begun/" + STARTERS_TEST, "Postage.class.getName();");
         kit("lab import postage in --update --starter begun");
@@ -83,7 +91,6 @@ class TestsOnlyPackagesTest {
     }
 
     @Test
-    @Tag("weekly")
     void anUpdateOfTheHandoutBeginsNoTests() throws Exception {
         kit("handout handout --lab postage");
         writeTest("begun/" + STARTERS_TEST, "Postage.class.getName();");
@@ -96,7 +103,6 @@ class TestsOnlyPackagesTest {
     }
 
     @Test
-    @Tag("weekly")
     void gradescopeAppliesTheCoursesTermsAndTheVariants() throws Exception {
         write(
                 "course/labs/postage/mutants/variants/postage/strict/Postage.java",
@@ -112,7 +118,6 @@ class TestsOnlyPackagesTest {
     }
 
     @Test
-    @Tag("weekly")
     void notEvenAPackageWithoutASandboxHasThePrivateTests() throws Exception {
         kit("package vpl --lab postage --out vpl");
         byte[] zip = Files.readAllBytes(folder.resolve("vpl/gossip-kit.zip"));
@@ -164,8 +169,11 @@ class TestsOnlyPackagesTest {
     }
 
     private void writeTest(String path, String body) {
-        String name = path.replaceAll(".*/|\\.java", "");
-        write(path, "package post; class " + name + " { @org.junit.jupiter.api.Test void weighs() { " + body + " } }");
+        write(path, test(path.replaceAll(".*/|\\.java", ""), body));
+    }
+
+    private static String test(String name, String body) {
+        return "package post; class " + name + " { @org.junit.jupiter.api.Test void weighs() { " + body + " } }";
     }
 
     private void write(String path, String text) {

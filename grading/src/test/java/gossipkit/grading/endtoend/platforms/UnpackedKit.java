@@ -1,7 +1,7 @@
 package gossipkit.grading.endtoend.platforms;
 
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.publish.Platform;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -18,9 +18,9 @@ final class UnpackedKit {
 
     private UnpackedKit() {}
 
-    static void of(Platform platform, Path folder, Optional<String> hiddenSeed) throws IOException {
+    static void of(Platform platform, Lab lab, Path folder, Optional<String> hiddenSeed) throws IOException {
         Path packages = folder.resolve("package");
-        List<String> files = platform.write(Checkout.KIT, packages, Swim.LAB, Optional.empty(), hiddenSeed);
+        List<String> files = platform.write(Checkout.KIT, packages, lab, Optional.empty(), hiddenSeed);
         Path zip = Files.move(packages.resolve(files.get(files.size() - 1)), folder.resolve("kit.zip"));
         unpack(zip, folder);
     }

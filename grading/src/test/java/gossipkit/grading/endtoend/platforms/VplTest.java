@@ -30,7 +30,7 @@ class VplTest {
 
     @BeforeAll
     static void install() throws IOException {
-        UnpackedKit.of(Platform.VPL, jail, Optional.empty());
+        UnpackedKit.of(Platform.VPL, Swim.LAB, jail, Optional.empty());
         Platform.VPL.writeFiles(jail, Swim.LAB);
         String starter = Files.readString(KitFolder.find().exercise(Swim.LAB).resolve("GossipProtocol.java"));
         Files.writeString(
