@@ -21,7 +21,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** {@code class.html} of a real batch with {@code rules: page}, in a real browser. */
-@Tag("ci")
+@Tag("weekly")
 class CohortPageTest {
 
     private static final String MUTANT = "mutant:keeps-probing-after-leave";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** The reports of a course with {@code rules: page} in a real browser, and the replay commands in them. */
-@Tag("ci")
+@Tag("weekly")
 class CourseReportPageTest {
 
     private static final String BATCH = "batch class --no-mutants --jobs 1 --isolation none --course course";
@@ -93,7 +93,6 @@ class CourseReportPageTest {
     }
 
     @Test
-    @Tag("weekly")
     void theLearnersCommandRunsInTheHandout() throws Exception {
         here.kit(0, "handout out --lab swim --course course");
         String command = firstCommands(reports).get(0);
@@ -106,7 +105,6 @@ class CourseReportPageTest {
     }
 
     @Test
-    @Tag("weekly")
     void aReportForLearnersNamesNoAbsolutePath() throws Exception {
         here.kit(0, BATCH.replace("--course course", "--course " + folder.resolve("course")) + " --out absolute");
         Path written = folder.resolve("absolute/reports/ada");
@@ -116,7 +114,6 @@ class CourseReportPageTest {
     }
 
     @Test
-    @Tag("weekly")
     void theReportOfOnesOwnGradeHasOneCommandWithTheCourse() throws Exception {
         here.kit(1, "grade mutant:no-indirect-probe --task indirect_probe --out own --course course");
         List<String> commands = firstCommands(folder.resolve("own"));
