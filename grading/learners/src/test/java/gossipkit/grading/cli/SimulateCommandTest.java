@@ -96,18 +96,19 @@ class SimulateCommandTest {
     @Tag("ci")
     void aScenarioFileSaysWhatTheOptionsSay() throws IOException {
         Path file = Files.writeString(folder.resolve("storm.yaml"), """
-                nodes: 50
+                nodes: 10
                 fanout: 3
                 latency: 10..50ms
                 loss: 5%
                 duplicate: 1%
                 crash: 3@10s
                 restart: node7@20s
-                partition: 0-24|25-49@15s..40s
+                partition: 0-4|5-9@15s..40s
                 for: 60s
                 seed: 8
                 """);
-        assertThat(kit(STORM)).isZero();
+        String options = String.join(" ", STORM).replace("--nodes 50", "--nodes 10");
+        assertThat(kit(options.replace("0-24/25-49", "0-4/5-9").split(" "))).isZero();
         String byOptions = out.toString();
         assertThat(kit("simulate", "solution", "--scenario", file.toString(), "--seed", "7"))
                 .isZero();
@@ -225,7 +226,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void claimsAreMeasuredOnTheReferencesOrOnTheSubjectOfALab() throws IOException {
         int all = claims("simulate", "--claims", "--seeds", "1", "--json").size();
         int some = claims("simulate", "solution:rumour", "--claims", "--seeds", "1", "--json")

@@ -71,7 +71,7 @@ class SimulateSitesTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void poolsRunTheSameInTheSandbox() {
         assertThat(simulate(POOLS + " --isolation process --csv").out())
                 .hasLineCount(26)

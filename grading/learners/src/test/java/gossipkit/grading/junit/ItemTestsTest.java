@@ -170,10 +170,13 @@ class ItemTestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exercise", "mutant:no-indirect-probe"})
+    @ValueSource(strings = {"rumour", "mutant:last-writer-wins"})
     void aWholeRunFailsOnceInATaskAndEndsAsTheGradeDoes(String code) throws Ungradable {
-        ItemTests tests = testsOf(starter -> known(code));
-        for (Item task : Stream.concat(Swim.LAB.exercise().items().stream(), Stream.of(Item.GUARANTEES))
+        Lab lab = new Subjects().parse(code).lab();
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        ItemTests tests = new ItemTests(new Subjects().starter(lab), starter -> known(code), checks, grades());
+        for (Item task : Stream.concat(lab.exercise().items().stream(), Stream.of(Item.GUARANTEES))
+                .filter(item -> !checks.of(item).isEmpty())
                 .toList()) {
             assertThat(tests.finish(false)).as("the end of a partial run").isEmpty();
             assertThat(tests.tests(task, false).map(test -> Assertions.catchThrowable(test.getExecutable()::execute)))
@@ -181,12 +184,11 @@ class ItemTestsTest {
                     .hasSizeLessThan(2);
         }
 
-        GradeReport grade = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining())
-                .grade(known(code), 1, Optional.empty());
+        GradeReport grade = new Grader(checks, SuiteSettings.explaining()).grade(known(code), 1, Optional.empty());
         assertThat(tests.finish(false)).containsOnlyOnce("    found ");
         assertThat(tests.finish(false))
-                .endsWith("\nswim: " + Result.of(grade) + "\n" + TextReport.score(grade, Paint.PLAIN) + "\n  Next: "
-                        + Result.next(grade).orElseThrow() + "\n");
+                .endsWith("\n" + lab + ": " + Result.of(grade) + "\n" + TextReport.score(grade, Paint.PLAIN)
+                        + "\n  Next: " + Result.next(grade).orElseThrow() + "\n");
     }
 
     private ItemTests testsOf(SubjectLoader loader) {

@@ -13,15 +13,28 @@ import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.terminal.Size;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class LowWindowTest {
 
+    private static GradeReport report;
+
+    @BeforeAll
+    static void gradeAMutant() throws Ungradable {
+        Equipment equipment = Equipment.ofKit();
+        try (LoadedSubject loaded = equipment.subjects().load("mutant:no-indirect-probe")) {
+            report = new StepwiseGrader(equipment.grader(Swim.LAB))
+                    .gradeNext(loaded, 1, Swim.item("indirect_probe"), () -> false)
+                    .orElseThrow();
+        }
+    }
+
     @Test
-    void at80By24TheEndOfEachDiagramStaysBesideEachHint() throws Ungradable {
-        Standing standing = Reports.graded(grade("mutant:no-indirect-probe", "indirect_probe"));
+    void at80By24TheEndOfEachDiagramStaysBesideEachHint() {
+        Standing standing = Reports.graded(report);
         assertThat(standing.grades().failures())
                 .anyMatch(check -> check.diagram().isPresent());
 
@@ -38,8 +51,8 @@ class LowWindowTest {
     }
 
     @Test
-    void theKeyForMoreShowsEveryLineThatATallWindowShows() throws Ungradable {
-        Standing standing = Reports.graded(grade("mutant:no-indirect-probe", "indirect_probe"));
+    void theKeyForMoreShowsEveryLineThatATallWindowShows() {
+        Standing standing = Reports.graded(report);
         Screen screen = new Screen("exercise", Paint.PLAIN);
         List<String> tall = screen.lines(standing, Size.of(80, 1_000));
         List<String> seen = new ArrayList<>();
@@ -54,8 +67,7 @@ class LowWindowTest {
     }
 
     @Test
-    void theSuspectLinesComeWithTheSecondHint() throws Ungradable {
-        GradeReport report = grade("mutant:no-indirect-probe", "indirect_probe");
+    void theSuspectLinesComeWithTheSecondHint() {
         String best = report.diagnosis().suspects().lines().get(0).toString();
         Standing first = Reports.graded(report);
         Standing second = first.after(new Event.Pressed(Key.HINT));
@@ -69,14 +81,5 @@ class LowWindowTest {
 
     private static String lastLine(String text) {
         return text.lines().reduce((earlier, later) -> later).orElseThrow();
-    }
-
-    private static GradeReport grade(String subject, String item) throws Ungradable {
-        Equipment equipment = Equipment.ofKit();
-        try (LoadedSubject loaded = equipment.subjects().load(subject)) {
-            return new StepwiseGrader(equipment.grader(Swim.LAB))
-                    .gradeNext(loaded, 1, Swim.item(item), () -> false)
-                    .orElseThrow();
-        }
     }
 }

@@ -48,6 +48,7 @@ class RealClusterTest {
     }
 
     @Test
+    @Tag("weekly")
     void aMemberNoticesThatAnAgentIsGoneAndAgentsThatTheMemberIs() throws Exception {
         try (Agent first = serf("serf-1");
                 Agent second = serf("serf-2", "-join=" + first.address())) {

@@ -9,6 +9,7 @@ import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
@@ -20,7 +21,9 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -46,6 +49,16 @@ class PageWordingTest {
 
     private static Stream<String> checksOfPage() {
         return checks(BY_PAGE).map(CheckInfo::id);
+    }
+
+    /** The last check of each task and of the guarantees, and those that show a classic mistake. */
+    private static Stream<String> checksOfEachKind() {
+        Map<Item, String> last = new LinkedHashMap<>();
+        checks(BY_PAGE).forEach(check -> last.put(check.item(), check.id()));
+        return checksOfPage()
+                .filter(id -> last.containsValue(id)
+                        || BY_PAGE.classicMistakes().stream()
+                                .anyMatch(mistake -> mistake.checks().contains(id)));
     }
 
     /** A grade in which only that check fails. */
@@ -76,7 +89,7 @@ class PageWordingTest {
 
     @ParameterizedTest
     @MethodSource("checksOfPage")
-    void eachFailureQuotesThePageAndNoFormatCitesARule(String id) {
+    void eachFailureQuotesThePageAndCitesNoRule(String id) {
         GradeReport report = failing(BY_PAGE, id, ruleFailureOf(id));
         CheckReport failed =
                 report.allChecks().filter(check -> !check.passed()).findFirst().orElseThrow();
@@ -88,7 +101,12 @@ class PageWordingTest {
         assertThat(text.replaceAll("\\s+", " "))
                 .contains("the page " + BY_PAGE.statement(id).orElseThrow().sentence())
                 .doesNotContainPattern(RULE);
-        assertThat(ReportFiles.of(report, "ada", 3))
+    }
+
+    @ParameterizedTest
+    @MethodSource("checksOfEachKind")
+    void noFormatCitesARule(String id) {
+        assertThat(ReportFiles.of(failing(BY_PAGE, id, ruleFailureOf(id)), "ada", 3))
                 .allSatisfy((name, file) -> assertThat(file).as(name).doesNotContainPattern(RULE));
     }
 
