@@ -56,6 +56,7 @@ class FailingReferenceTest {
     }
 
     @Test
+    @Tag("weekly")
     void aWrongCountOfRowsStopsTheBatchBeforeAMarkChanges(@TempDir Path work) throws IOException {
         Path lab = writeLab(1);
         OutputFolder.writeFile(work.resolve("in/ada/Lamp.java"), "class Lamp { static int watts = 9; }");
@@ -74,6 +75,7 @@ class FailingReferenceTest {
     }
 
     @Test
+    @Tag("weekly")
     void aPackageIsCheckedInTheSandboxWithItsHiddenSeed(@TempDir Path out, @TempDir Path home) throws IOException {
         writeLab(25);
         String secret = "the-secret-of-this-term";

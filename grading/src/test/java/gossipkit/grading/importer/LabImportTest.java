@@ -96,39 +96,32 @@ class LabImportTest {
 
     @Test
     @Tag("ci")
-    void dataOfAnyEndingReachesTheTestsAndTheHandout() throws IOException {
+    void dataOfAnyEndingReachesTheTestsAndTheHandoutAndIsNoHelperOfALearnersTests() throws Exception {
         String reads = """
                 assert PileTest.class.getResourceAsStream("/Test.java").read() == 'c';
+                assert PileTest.class.getResourceAsStream("/Broken.java").read() == 'c';
                 assert PileTest.class.getResourceAsStream("/tiny.class").read() == 'x';
                 assert java.nio.file.Files.readString(java.nio.file.Path.of("cases/Open.java")).endsWith("{");
                 """;
-        String summary = pile("", "try { " + reads + "} catch (java.io.IOException e) { assert false; } Tool.use();")
-                .with("in/src/test/resources/Test.java", "class Test { broken")
+        String sample = "class Test {\n}\n";
+        SampleExercise exercise = pile(
+                        "", "try { " + reads + "} catch (java.io.IOException e) { assert false; } Tool.use();")
+                .with("in/src/test/resources/Test.java", sample)
+                .with("in/src/test/resources/Broken.java", "class Broken { broken")
                 .with("in/src/test/resources/tiny.class", "x")
                 .with("in/cases/Open.java", "package far.away; class Open {")
                 .with("in/resources/Tool.java", "class Tool { static void use() {} }")
-                .importWith(SampleExercise.DEFAULTS);
-
-        assertThat(summary).contains("the reference gets 100");
-        assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own"))
-                        .files())
-                .containsKeys("src/test/resources/Test.java", "src/test/resources/tiny.class", "cases/Open.java")
-                .containsKey("src/main/java/Tool.java");
-    }
-
-    @Test
-    @Tag("ci")
-    void theLabsJavaDataIsNoHelperOfALearnersTests() throws Exception {
-        String sample = "class Test {\n}\n";
-        SampleExercise exercise = pile("", "assert PileTest.class.getResource(\"/Test.java\") != null;")
-                .with("in/src/test/resources/Test.java", sample)
                 .with("ada/src/test/resources/Test.java", sample.replace("\n", "\r\n"))
                 .with(
                         "ada/src/test/java/MyTest.java",
                         "import org.junit.jupiter.api.*; class MyTest { @Test void top() { new Pile().top(); } }");
-        exercise.importWith(SampleExercise.DEFAULTS);
-        exercise.load();
 
+        assertThat(exercise.importWith(SampleExercise.DEFAULTS)).contains("the reference gets 100");
+        assertThat(ProjectContent.ofNewHandout(folder.resolve("course/labs/own"))
+                        .files())
+                .containsKeys("src/test/resources/Test.java", "src/test/resources/tiny.class", "cases/Open.java")
+                .containsKeys("src/test/resources/Broken.java", "src/main/java/Tool.java");
+        exercise.load();
         assertThat(OwnTests.find(folder.resolve("ada").toString(), Optional.of(exercise.lab()))
                         .files())
                 .containsOnlyKeys("src/test/java/MyTest.java");
@@ -202,8 +195,8 @@ class LabImportTest {
         assertThat(exercise.importWith(SampleExercise.DEFAULTS)).containsPattern("pile.works +100.0");
     }
 
-    @Tag("ci")
     @Test
+    @Tag("weekly")
     void anImportedLabGivesTheSameReportAtHomeAndInTheSandbox() throws IOException, InterruptedException {
         assertThat(importFrom(SHELF))
                 .contains("filling.is-not-ready: it is disabled", "filling.a-new-book-is-there: it passes without")

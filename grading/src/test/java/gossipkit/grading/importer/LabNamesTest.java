@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +29,10 @@ class LabNamesTest {
                 .with("course/course.yaml", "")
                 .with("a/Queens.java", CODE.formatted("queensLeft"))
                 .with("a/QueensTest.java", TEST.formatted("queensLeft"))
-                .with("b/Queens.java", CODE.formatted("left"))
-                .with("b/QueensTest.java", TEST.formatted("left"));
-        kit("lab", "import", "8", at("a"));
-        kit("lab", "import", "8-queens", at("b"));
+                .with("exercise/Queens.java", CODE.formatted("left"))
+                .with("exercise/QueensTest.java", TEST.formatted("left"));
+        new LabImport(new CourseFolder(folder.resolve("course")), "8", alone -> 0, what -> {})
+                .from(folder.resolve("a"), SampleExercise.DEFAULTS);
         files.with("course/course.yaml", "labs: {8: {passMark: 70}, 8-queens: {passMark: 40}}")
                 .with("course/checks/8-queens/MoreChecks.java", """
                         package gossipkit.tests._8_queens.hidden;
@@ -42,7 +43,13 @@ class LabNamesTest {
                         "ada/Queens.java",
                         "package gossipkit.exercise._8_queens; class Queens { int left(int size) { return 6; } }");
 
+        assertThat(kit("lab", "import", "8-queens", "exercise"))
+                .as("a lab that the course already names")
+                .containsPattern("queens.large +50.0 +hidden");
         assertThat(kit("grade", at("ada"), "--lab", "8-queens")).contains("passed: 50.0 of 100");
+        assertThat(kit("grade", "exercise", "--lab", "8-queens"))
+                .as("a project called exercise, in place of the starter")
+                .contains("grading the folder", "passed: 100.0 of 100");
         assertThat(folder.resolve("course/labs/8/mutants/8-queens-left-operator-1.diff"))
                 .exists();
         assertThat(folder.resolve("course/labs/8-queens/mutants/8-queens-left-operator-2.diff"))
@@ -51,17 +58,6 @@ class LabNamesTest {
         kit("handout", at("handout"), "--lab", "8", "--lab", "8-queens");
         assertThat(Files.readString(folder.resolve("handout/labs/8-queens/pom.xml")))
                 .contains("8-queens");
-    }
-
-    @Test
-    void aProjectCalledExerciseIsGradedInPlaceOfTheStarter() throws Exception {
-        new SampleExercise(folder)
-                .with("course/course.yaml", "")
-                .with("exercise/Queens.java", CODE.formatted("left"))
-                .with("exercise/QueensTest.java", TEST.formatted("left"));
-        kit("lab", "import", "hw1", "exercise");
-
-        assertThat(kit("grade", "exercise", "--lab", "hw1")).contains("grading the folder", "passed: 100.0 of 100");
     }
 
     private String at(String path) {

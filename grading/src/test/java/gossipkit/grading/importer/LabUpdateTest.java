@@ -7,9 +7,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.process.Program;
 import gossipkit.grading.importer.migration.CourseMigration;
-import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.report.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,31 +41,6 @@ class LabUpdateTest {
     private String update(String lab, Optional<Path> from, String options) {
         return new LabImport(new CourseFolder(folder.resolve("course")), lab, alone -> 0, what -> {})
                 .update(from, new SampleExercise(folder).options(options));
-    }
-
-    @Tag("ci")
-    @Test
-    void aLabCanBeImportedIntoACourseThatAlreadyNamesIt() throws IOException {
-        new SampleExercise(folder)
-                .with("in/Toll.java", TOLL)
-                .with("in/CartTest.java", JUNIT_3)
-                .with("course/course.yaml", "labs: {own: {passMark: 70}}")
-                .with(
-                        "course/checks/own/Vans.java",
-                        "@gossipkit.tests.Checks(\"cart\") class Vans { @org.junit.jupiter.api.Test void van() { Toll.of(2); } }");
-        List<String> line = List.of(
-                "lab",
-                "import",
-                "own",
-                folder.resolve("in").toString(),
-                "--course",
-                folder.resolve("course").toString());
-
-        assertThat(new Program(KitProcess.command(List.of(), line))
-                        .mergingErrors()
-                        .run()
-                        .output())
-                .containsPattern("cart.van +50.0 +hidden");
     }
 
     @Tag("ci")

@@ -166,12 +166,11 @@ class CheckFilesTest {
 
     @Test
     void writingEndsAtTheSizeLimit() throws Ungradable {
-        String megabytes =
-                "try (var out = new FileOutputStream(\"/tmp/big\")) { for (int i = 0; i < %d; i++) out.write(new byte[1 << 20]); }";
-
-        assertThat(failuresAfter(megabytes.formatted(CheckFiles.MEGABYTES_MAX - 1)))
-                .isEmpty();
-        assertThat(failuresAfter(megabytes.formatted(CheckFiles.MEGABYTES_MAX)))
-                .contains("IOException: out of disk space (Work.java:2)");
+        assertThat(failuresAfter("""
+                        try (var out = new FileOutputStream("/tmp/big")) { for (int i = 1; i < %d; i++) out.write(new byte[1 << 20]);
+                            out.write(new byte[1 << 20]); }
+                        """.formatted(CheckFiles.MEGABYTES_MAX)))
+                .contains("IOException: out of disk space (Work.java:3)")
+                .doesNotContain("Work.java:2");
     }
 }

@@ -73,6 +73,7 @@ class DisabledTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void thoseThatTheReferenceDoesNotPassAreLeftOutWithoutAQuestion() throws IOException {
         exercise.with(
                 "in/BellTest.java",
@@ -85,19 +86,29 @@ class DisabledTestsTest {
 
     @Test
     @Tag("weekly")
-    void anUpdateRemembersEitherChoiceAndCanChangeIt() {
+    void anUpdateRemembersEitherChoiceAndCanChangeIt() throws IOException {
         assertThat(exercise.importWith(exercise.options("--exclude-disabled"))).containsPattern("bell.first +100.0");
         assertThat(exercise.updateWith(SampleExercise.DEFAULTS)).containsPattern("bell.first +100.0");
         assertThat(exercise.updateWith(exercise.options("--include-disabled")))
                 .containsPattern("bell.later +50.0")
                 .contains("bell.fails: it is disabled, and the reference does not pass it");
         assertThat(exercise.updateWith(SampleExercise.DEFAULTS)).containsPattern("bell.later +50.0");
+        assertAnUpdateStopsIfTheReferenceFailsOneThatHasCounted();
         assertThat(exercise.updateWith(exercise.options("--exclude-disabled"))).containsPattern("bell.first +100.0");
+        assertAnUpdateAsksIfTheLabRecordsNoChoice();
     }
 
-    @Test
-    void anUpdateAsksIfTheLabRecordsNoChoice() throws IOException {
-        exercise.importWith(exercise.options("--exclude-disabled"));
+    private void assertAnUpdateStopsIfTheReferenceFailsOneThatHasCounted() throws IOException {
+        Path reference = folder.resolve("course/labs/own/project/Bell.java");
+        String correct = Files.readString(reference);
+        Files.writeString(reference, "class Bell { int rings(int hour) { return hour % 2; } }");
+
+        assertThatThrownBy(() -> exercise.updateWith(SampleExercise.DEFAULTS))
+                .hasMessageContaining("the reference fails bell.later");
+        Files.writeString(reference, correct);
+    }
+
+    private void assertAnUpdateAsksIfTheLabRecordsNoChoice() throws IOException {
         Path card = folder.resolve("course/labs/own/lab.yaml");
         String withoutChoice = Files.readString(card).replaceAll(" *includeDisabled: false\n", "");
         Files.writeString(card, withoutChoice);
@@ -105,14 +116,5 @@ class DisabledTestsTest {
         assertThatThrownBy(() -> exercise.updateWith(SampleExercise.DEFAULTS))
                 .hasMessageContaining("passes them:\n  bell.later\nAdd");
         assertThat(card).hasContent(withoutChoice);
-    }
-
-    @Test
-    void anUpdateStopsIfTheReferenceNoLongerPassesOneThatHasCounted() throws IOException {
-        exercise.importWith(exercise.options("--include-disabled"));
-        exercise.with("course/labs/own/project/Bell.java", "class Bell { int rings(int hour) { return hour % 2; } }");
-
-        assertThatThrownBy(() -> exercise.updateWith(SampleExercise.DEFAULTS))
-                .hasMessageContaining("the reference fails bell.later");
     }
 }

@@ -156,7 +156,6 @@ class ImportedLabTest {
                 "return (List) Arrays.asList(new Object() { public boolean equals(Object o) { return true; } });",
                 "return new ArrayList<>() { public boolean equals(Object o) { while (true) {} } };",
                 "return new ArrayList<>() { public String toString() { while (true) {} } };",
-                "throw new Error() { public String getMessage() { while (true) {} } };",
                 "throw new Error() { public Throwable getCause() { return this; } };",
                 "throw new Error() { public StackTraceElement[] getStackTrace() { throw this; } };",
                 "class TestAbortedException extends RuntimeException {} throw new TestAbortedException();",
@@ -168,6 +167,13 @@ class ImportedLabTest {
         assertThat(failuresWith("return List.of(\"tips\");", body))
                 .startsWith("jar.labels ")
                 .hasLineCount(1);
+    }
+
+    @Test
+    @Tag("weekly")
+    void aMessageThatNeverEndsCostsItsOwnCheckAndNoOther() throws Ungradable {
+        whatReachesJunitCostsItsOwnCheckAndNoOther(
+                "throw new Error() { public String getMessage() { while (true) {} } };");
     }
 
     @ParameterizedTest

@@ -56,20 +56,15 @@ class Junit6Test {
     }
 
     @Test
-    @Tag("ci")
-    void aStoredLabThatUsesWhatWasRemovedSaysWhatToDo() throws IOException {
-        String test = "@TestMethodOrder(MethodOrderer.%s.class) class TollTest { @Test void car() { Toll.of(2); } }";
-        SampleExercise exercise = new SampleExercise(folder)
-                .with("in/Toll.java", TOLL)
-                .with("in/TollTest.java", IMPORTS + test.formatted("MethodName"));
-        exercise.importWith(SampleExercise.DEFAULTS);
-        exercise.with("course/labs/own/project/TollTest.java", IMPORTS + test.formatted("Alphanumeric"));
+    void aStoredLabThatUsesWhatWasRemovedSaysWhatToDo() {
+        String tests = IMPORTS + "@TestMethodOrder(MethodOrderer.Alphanumeric.class) class Tests { @Test void a() {} }";
 
-        assertThatThrownBy(exercise::load).hasMessageContainingAll("TollTest.java", "use MethodOrderer.MethodName");
+        assertThatThrownBy(() -> TimedLab.of(folder, "class Work {}", tests))
+                .hasMessageContainingAll("Tests.java", "use MethodOrderer.MethodName");
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void aRefusalSaysWhyTheCsvCannotBeParsed() throws IOException {
         SampleExercise exercise = exercise(TOLL, "", """
                 @ParameterizedTest @CsvSource("'car's, 2") void rows(String name, int axles) { Toll.of(axles); }
@@ -93,8 +88,7 @@ class Junit6Test {
                 @Nested class Old_Car extends Vehicle { int axles() { return 3; } }
                 @Nested class OldCar extends Vehicle { int axles() { return 2; } }
                 """);
-        exercise.importWith(SampleExercise.DEFAULTS);
-        exercise.load();
+        exercise.loadDraft("");
 
         assertThat(exercise.grade(TOLL.replace("4 * axles", "8"), Optional.empty())
                         .failures())

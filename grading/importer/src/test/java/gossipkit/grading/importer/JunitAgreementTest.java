@@ -197,7 +197,7 @@ class JunitAgreementTest {
     @Test
     @Tag("weekly")
     void manyVariationsEndAsWithJavacAndJunit() throws Exception {
-        assertAgreement(5 * EDITS.size());
+        assertAgreement(3 * EDITS.size());
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The features of JUnit's user guide in a teacher's tests. Plain JUnit is the oracle; each method has its own name. */
-@Tag("ci")
+@Tag("weekly")
 class JunitFeaturesTest {
     private static final Path FEATURES = Path.of("src/test/resources/features");
     private static final String SCALE =

@@ -26,12 +26,14 @@ class JunitSettingsTest {
 
     @Test
     void lifecycleAndOrderApplyButNoThreadsOrTimeouts() throws Exception {
-        SampleExercise exercise = imported("--given", """
+        SampleExercise exercise = withTests("""
                 @BeforeAll void open() { till.add(10); }
                 @Test @Order(2) void a() { assertEquals(13, till.add(2)); }
                 @Test @Order(1) void b() { assertEquals(11, till.add(1)); }
                 @AfterEach void alone() { assertFalse(java.util.concurrent.ForkJoinTask.inForkJoinPool()); }
                 """);
+        exercise.importWith(exercise.options("--given " + FILE));
+        exercise.load();
 
         assertThat(exercise.grade(TILL, Optional.empty()).isPerfect()).isTrue();
         assertThat(exercise.grade(TILL.replace("cents;", "cents == 2 ? 0 : cents;"), Optional.empty())
@@ -41,25 +43,23 @@ class JunitSettingsTest {
 
     @Test
     void aFileThatIsListedWithTheTestsAsByEarlierImportsChangesNoMark() throws Exception {
-        SampleExercise exercise = imported("--visible", """
+        SampleExercise exercise = withTests("""
                 @Test void a() { assertTrue(till.add(1) > 0); }
                 @Test void b() { assertTrue(till.add(1) > 0); }
                 """);
+        exercise.loadDraft("--visible " + FILE);
 
         assertThat(exercise.grade(TILL.replace("+=", "^="), Optional.empty()).isPerfect())
                 .isTrue();
     }
 
-    private SampleExercise imported(String role, String tests) throws Exception {
-        SampleExercise exercise = new SampleExercise(folder)
+    private SampleExercise withTests(String tests) throws Exception {
+        return new SampleExercise(folder)
                 .with("in/" + FILE, SETTINGS)
                 .with("in/src/main/java/Till.java", "package shop; " + TILL)
                 .with("in/src/test/java/TillTest.java", """
                         package shop; import org.junit.jupiter.api.*; import static org.junit.jupiter.api.Assertions.*;
                         class TillTest { Till till = new Till(); %s }
                         """.formatted(tests));
-        exercise.importWith(exercise.options(role + " " + FILE));
-        exercise.load();
-        return exercise;
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code at the limits of javac and of the JVM gets the result that JUnit gives it. */
-@Tag("ci")
+@Tag("weekly")
 class LargeCodeTest {
 
     private static final String TOLL = "class Toll { static int of(int n) { int s = 0; %s return %d * n; } }";

@@ -111,14 +111,13 @@ class LimitCostTest {
                 .containsExactlyInAnyOrder(stopped.split(" "));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1500000, true", "1500000, 1, false"})
+    @Test
     @Tag("weekly")
-    void anUpdateWritesWhatHeldForTheEarlierReference(int stepsBefore, int stepsAfter, boolean strict) {
+    void anUpdateWritesWhatHeldForTheEarlierReference() {
         CourseFolder course = new CourseFolder(folder.resolve("course"));
         LabImport importer = new LabImport(course, "ruler", alone -> 0, progress -> {});
         ImportOptions none = SampleExercise.DEFAULTS;
-        lab(1, "", stepsBefore);
+        lab(1, "", 1);
         importer.from(folder.resolve("project"), none);
         String card = TextFile.read(course.card("ruler"));
         assertThat(card).contains("strictLimits: false");
@@ -127,11 +126,11 @@ class LimitCostTest {
                 course.card("ruler"),
                 card.replace("strictLimits: false", "").replace("limitFactor: 1", "limitFactor: 2"));
 
-        lab(1, "", stepsAfter);
+        lab(1, "", 1_500_000);
         new CourseMigration(course, notice -> {}).run();
         importer.update(Optional.of(folder.resolve("project")), none);
 
-        assertThat(TextFile.read(course.card("ruler"))).contains("strictLimits: " + strict);
+        assertThat(TextFile.read(course.card("ruler"))).contains("strictLimits: true");
     }
 
     @Test

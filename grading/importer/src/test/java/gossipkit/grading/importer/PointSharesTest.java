@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.result.GradeReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -53,12 +56,10 @@ class PointSharesTest {
     }
 
     @Test
-    @Tag("weekly")
-    void moreThanAThousandTestClassesAreRefused() throws IOException {
-        SampleExercise exercise = withTestClasses(1_001, "");
+    void moreThanAThousandTestClassesAreRefused() {
+        ImportedTask task = new ImportedTask("row", List.of("RowTest"), Set.of());
 
-        assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS))
+        assertThatThrownBy(() -> PointShares.requirePointsForEach(Collections.nCopies(1_001, task)))
                 .hasMessageContaining("has 1001 test classes, and a lab can have at most 1000");
-        assertThat(folder.resolve("course")).doesNotExist();
     }
 }

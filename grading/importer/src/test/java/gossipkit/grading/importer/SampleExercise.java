@@ -6,6 +6,7 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.imported.ProjectBuild;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -99,6 +100,11 @@ final class SampleExercise {
         Schemas.assertValid(course().card("own"));
         checks = CheckCatalogue.of(ProjectBuild.lab(
                 ProjectSources.of(course(), "own", course().labs().resolve("own")), JavaRelease.DEFAULT));
+    }
+
+    /** Compiles the lab that the import proposes, which saves the trial of its tests. */
+    void loadDraft(String line) throws IOException {
+        checks = CheckCatalogue.of(ProjectBuild.lab(new ProjectFolder(draft(line)).sources(), JavaRelease.DEFAULT));
     }
 
     Lab lab() {

@@ -70,6 +70,7 @@ class TestsOnlyPassMarkTest {
     }
 
     @Test
+    @Tag("weekly")
     void anUpdateOfAnEarlierLabListsItsNewMutantsAndPassMark() throws IOException {
         importWithEstimate(0);
         Files.writeString(card, Files.readString(card).replaceFirst(" *writtenPassMark.*\n", ""));

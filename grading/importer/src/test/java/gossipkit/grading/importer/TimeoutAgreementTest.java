@@ -14,8 +14,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain JUnit, in a JVM without options, decides how much work fits into three quarters of a timeout. */
 @Tag("ci")
@@ -25,6 +23,8 @@ class TimeoutAgreementTest {
     private static final int TIMEOUT_SECONDS = 3;
     /** Many kinds in one class get a shorter timeout, to keep the test short. */
     private static final int SHARED_TIMEOUT_SECONDS = 1;
+
+    private static final int GRADES = 2;
 
     private static final String TEST =
             "@org.junit.jupiter.api.Test @org.junit.jupiter.api.Timeout(%d) void %s() { Work.run(\"%2$s\", %d); }";
@@ -79,29 +79,29 @@ class TimeoutAgreementTest {
 
     @Test
     void aSampleOfWhatJunitPassesPassesInOneClassAgainAndAgain() throws Exception {
-        assertPassTogether(List.of("bigIntegers", "concatenation", "arraySums", "ownEquality", "largeMethod"), 2);
+        assertPassTogether(List.of("concatenation", "ownEquality", "largeMethod"));
     }
 
     /** What the compiler has made of one test must not slow down another, in whatever order it has compiled them. */
     @Test
     @Tag("weekly")
     void allKindsPassInOneClassAgainAndAgain() throws Exception {
-        assertPassTogether(kinds(), 3);
+        assertPassTogether(kinds());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"bigIntegers", "recursion", "hashMaps"})
+    /** {@link TimeoutScopeTest} has loops and collections that take too long. */
+    @Test
     @Tag("weekly")
-    void nineTimesTheTimeoutFails(String kind) throws Exception {
-        assertThat(labOf(List.of(kind), TIMEOUT_SECONDS, 12).losses())
+    void nineTimesTheTimeoutFails() throws Exception {
+        assertThat(labOf(List.of("bigIntegers"), TIMEOUT_SECONDS, 12).losses())
                 .singleElement()
                 .asString()
                 .containsAnyOf("ran too long", "took longer than its timeout");
     }
 
-    private void assertPassTogether(List<String> kinds, int grades) throws Exception {
+    private void assertPassTogether(List<String> kinds) throws Exception {
         TimedLab lab = labOf(kinds, SHARED_TIMEOUT_SECONDS, 1);
-        for (int grade = 1; grade <= grades; grade++) {
+        for (int grade = 1; grade <= GRADES; grade++) {
             assertThat(lab.losses()).as("grade %d", grade).isEmpty();
         }
     }

@@ -51,7 +51,7 @@ class TimeoutIndependenceTest {
 
     /** A timeout above 150 ms has no limit of steps, so the clock stops the first two tests. */
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void aSmallTestMeetsTheClockAfterLargeOnesHaveRunOutOfTime() throws Ungradable {
         String timeout = "@Test @Timeout(value = 400, unit = java.util.concurrent.TimeUnit.MILLISECONDS) ";
 

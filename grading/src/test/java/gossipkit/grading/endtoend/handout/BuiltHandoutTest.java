@@ -59,7 +59,6 @@ class BuiltHandoutTest {
     private static Path folder;
 
     private static Path handout;
-    private static Ran tests;
     private static Ran ownTests;
     private static Ran starter;
 
@@ -80,7 +79,6 @@ class BuiltHandoutTest {
         // This comes first: any other build would leave the grader in the local repository.
         forgetTheGrader();
         ownTests = run(commandOfTheInstructions());
-        tests = run("mvn", "-B", "-q", "test", "-Dtest=BootstrapTest");
         starter = run("grading/kit", "grade", "--json");
     }
 
@@ -146,6 +144,7 @@ class BuiltHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void theReferenceGetsEverything() throws Exception {
         Path own = handout.resolve("exercise/src/main/java/gossipkit/exercise/swim");
         Path starters = folder.resolve("starters");
@@ -162,7 +161,10 @@ class BuiltHandoutTest {
     }
 
     @Test
-    void mavenRunsTheTestsOfOneTaskAndTellsWhatTheGraderTells() {
+    @Tag("weekly")
+    void mavenRunsTheTestsOfOneTaskAndTellsWhatTheGraderTells() throws Exception {
+        Ran tests = run("mvn", "-B", "-q", "test", "-Dtest=BootstrapTest");
+
         assertThat(tests.status()).isNotZero();
         assertThat(tests.all())
                 .contains("bootstrap.", "not written yet: TODO 1: bootstrap")
@@ -173,6 +175,7 @@ class BuiltHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void mavenNamesEachTestAfterItsCheckAndRunsTheTasksInOrder() throws Exception {
         Ran ran = run("mvn", "-B", "-q", "test", "-Dtest=LeaveTest#anyHistory,RefutationTest#anyHistory,OldTest");
 
@@ -206,6 +209,7 @@ class BuiltHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void anEditorFindsTheGraderBelowAFolderWithAnAccent() throws Exception {
         assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names must allow accents");
         Path accented = folder.resolve("Übung 1");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shell script stands in for Gradle's wrapper. It was saved on Windows, and passes only with the reference. */
-@Tag("ci")
+@Tag("weekly")
 @DisabledOnOs(OS.WINDOWS)
 class OwnBuildHandoutTest {
 

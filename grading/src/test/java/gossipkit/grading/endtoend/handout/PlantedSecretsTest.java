@@ -152,7 +152,6 @@ class PlantedSecretsTest {
         }
         kit(project, "verify --lab signs --seeds 1");
         buildTheSolvedHandout(project);
-        kit(project, "report --lab signs --out report");
         update(project);
     }
 

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.tukaani.xz.XZInputStream;
 
 /**
@@ -92,17 +91,7 @@ class ProjectHandoutTest {
 
     @Test
     @Tag("weekly")
-    void mavenRunsTheVisibleTestsUnderTheirOwnNames() throws Exception {
-        handOut("ferry");
-        solve("");
-
-        assertThat(learner.run(0, List.of("mvn", "-B", "test"))).contains("ferry.Fares", "Tests run: 3, Failures: 0");
-        assertThat(learner.git("status --porcelain")).isEmpty();
-    }
-
-    @Test
-    @Tag("weekly")
-    void mavenRunsPropertiesBesideJupitersTests() throws Exception {
+    void mavenRunsTheVisibleTestsAndPropertiesUnderTheirOwnNames() throws Exception {
         edit(
                 LAB + "project/tests/ferry/Fares.java",
                 "void child()",
@@ -111,7 +100,8 @@ class ProjectHandoutTest {
         handOut("ferry");
         solve("");
 
-        assertThat(learner.run(0, List.of("mvn", "-B", "test"))).contains("Tests run: 4, Failures: 0");
+        assertThat(learner.run(0, List.of("mvn", "-B", "test"))).contains("ferry.Fares", "Tests run: 4, Failures: 0");
+        assertThat(learner.git("status --porcelain")).isEmpty();
     }
 
     @Test
@@ -173,11 +163,11 @@ class ProjectHandoutTest {
         assertThat(kit(0, "grade --out ../report")).startsWith("compiles").doesNotContain("passed");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"classroom50", "vpl"})
+    /** {@link PlantedSecretsTest} searches the package for Classroom 50. */
+    @Test
     @Tag("weekly")
-    void aPublicPackageHasNothingPrivate(String platform) throws Exception {
-        teacher.kit(0, "package " + platform + " --lab ferry --out bundle --course course");
+    void aPublicPackageHasNothingPrivate() throws Exception {
+        teacher.kit(0, "package vpl --lab ferry --out bundle --course course");
 
         assertNothingPrivate("gossip-kit.zip", Files.readAllBytes(folder.resolve("bundle/gossip-kit.zip")));
     }

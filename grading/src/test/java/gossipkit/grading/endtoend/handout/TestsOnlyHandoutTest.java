@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A learner's clone with two imported labs. In {@code lift} they write tests, and in {@code rent} code. */
-@Tag("ci")
+@Tag("weekly")
 class TestsOnlyHandoutTest {
 
     private static final String LIFT =
@@ -71,7 +71,6 @@ class TestsOnlyHandoutTest {
     }
 
     @ParameterizedTest
-    @Tag("weekly")
     @ValueSource(strings = {"src/test/java/house", "labs/lift/src/main/java/house", "labs/rent/src/test/java/house"})
     void misplacedTestsBeginTheLabAndGetTheirScore(String place) throws Exception {
         writeTest(clone.resolve(place), "MyTest", COMPLETE);
@@ -82,7 +81,6 @@ class TestsOnlyHandoutTest {
     }
 
     @Test
-    @Tag("weekly")
     void replayAdvisesOnlyALabThatItAccepts() throws Exception {
         assertThat(kit(2, "replay last")).contains("first run grading/kit grade rent");
         for (String command : List.of("replay last lift", "replay lift", "replay some.check lift")) {
