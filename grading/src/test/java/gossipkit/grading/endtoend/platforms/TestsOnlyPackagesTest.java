@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,14 +49,14 @@ class TestsOnlyPackagesTest {
     static void importLab() throws Exception {
         Programs.requireSandbox();
         Programs.require("git");
-        OutputFolder files = new OutputFolder(imported);
-        files.write("course/course.yaml", "");
-        files.write("in/Postage.java", POSTAGE);
-        files.write("in/LimitTest.java", test("LimitTest", COMPLETE + " String note = \"" + MARKER + "\";"));
-        files.write("begun/src/main/java/post/Postage.java", POSTAGE);
-        files.write("begun/" + STARTERS_TEST, test("FirstTest", ""));
+        BiConsumer<String, String> files = (path, text) -> OutputFolder.writeFile(imported.resolve(path), text);
+        files.accept("course/course.yaml", "");
+        files.accept("in/Postage.java", POSTAGE);
+        files.accept("in/LimitTest.java", test("LimitTest", COMPLETE + " String note = \"" + MARKER + "\";"));
+        files.accept("begun/src/main/java/post/Postage.java", POSTAGE);
+        files.accept("begun/" + STARTERS_TEST, test("FirstTest", ""));
         new WorkingFolder(imported).kit(0, "lab import postage in --tests-only --starter begun --course course");
-        files.write("course/course.yaml", """
+        files.accept("course/course.yaml", """
                 labs:
                   postage: {deadline: 2027-03-01 12:00 UTC, passMark: 70, maxIfNotPassed: 25, late: {perDay: 10}}
                 """);
