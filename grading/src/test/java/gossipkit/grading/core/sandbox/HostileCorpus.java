@@ -139,7 +139,9 @@ abstract class HostileCorpus {
     @MethodSource("refusedEntries")
     void itIsContainedWhereNothingIsForbidden(Entry entry) throws Ungradable {
         // With neither the gate nor a sandbox, an entry would attack the machine that runs the tests.
-        if (!subjects.box().hidesFiles()) {
+        boolean reachesNetwork =
+                entry.kind().equals("network") && subjects.box().stronger().isPresent();
+        if (!subjects.box().hidesFiles() || reachesNetwork) {
             Programs.skipWithout("bwrap");
         }
         GradeReport report = gradedUngated(entry);
