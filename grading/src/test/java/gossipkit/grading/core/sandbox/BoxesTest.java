@@ -104,10 +104,14 @@ class BoxesTest {
                 .filter(one -> one.name().equals(entry))
                 .findFirst()
                 .orElseThrow();
-        SubjectSources sources = found.sources(kit, port);
+        return loaded(box, found, kit, port);
+    }
+
+    private static LoadedSubject loaded(Box box, Entry entry, String kit, int port) throws Ungradable {
+        SubjectSources sources = entry.sources(kit, port);
         RemoteInstances members = new RemoteInstances(
                 Hosts.startedBy(Jvm.host(box, jar)), Ungated.compile(sources), Swim.LAB.exercise(), new Budget());
-        return new LoadedSubject(entry, Swim.LAB, Isolation.NONE, members, Bonus.none(), new Budget());
+        return new LoadedSubject(entry.name(), Swim.LAB, Isolation.NONE, members, Bonus.none(), new Budget());
     }
 
     private static MembershipProtocol member(LoadedSubject subject) {
@@ -141,6 +145,33 @@ class BoxesTest {
     @MethodSource("levels")
     void theEnvironmentOfTheGraderIsNotThere(String level) throws Ungradable, IOException {
         tick(assumed(level), "reads-the-environment", 0);
+    }
+
+    /** JUnit draws a UUID before it reads CSV. A Java without a seed to read races threads for seconds to make one. */
+    @ParameterizedTest
+    @MethodSource("hidingLevels")
+    void javaNeedsNoThreadToSeedItsRandomNumbers(String level) throws Ungradable {
+        Entry entry = new Entry("draws-a-uuid", """
+                package gossipkit.exercise.swim;
+                import gossipkit.net.Address; import gossipkit.swim.*; import java.time.InstantSource;
+                import java.util.*; import java.util.random.RandomGenerator;
+                public class GossipProtocol extends Idle {
+                    public GossipProtocol(MemberId id, Address a, GossipConfig c, RandomGenerator r, InstantSource t) {
+                        super(id);
+                    }
+                    @Override public List<GossipAction> tick() {
+                        UUID.randomUUID();
+                        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                            if (thread.getName().contains("Seed")) throw new IllegalStateException(thread.getName());
+                        }
+                        return List.of();
+                    }
+                }
+                """);
+
+        try (LoadedSubject subject = loaded(assumed(level), entry, "/nowhere", 0)) {
+            assertThat(member(subject).tick()).isEmpty();
+        }
     }
 
     @ParameterizedTest

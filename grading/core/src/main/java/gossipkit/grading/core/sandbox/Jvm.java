@@ -33,6 +33,13 @@ public final class Jvm {
 
     private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
 
+    /**
+     * JUnit uses {@code SecureRandom}, for example to read CSV. A box has no {@code /dev/random}, and without a seed to
+     * read, Java computes for seconds to make one. Any file will do, since no secret depends on these numbers.
+     */
+    private static final String SEED_FROM_FILE =
+            "-Djava.security.egd=" + ThisJava.home().resolve("lib/modules").toUri();
+
     /** Only these classes read the order that the host chooses for {@code Set.of} and {@code Map.of}. */
     private static final List<String> READERS_OF_ORDER = List.of(
             "java.util.ImmutableCollections$Set12*::*",
@@ -159,6 +166,9 @@ public final class Jvm {
         command.add("--illegal-native-access=deny");
         // The host chooses the order of sets by it.
         command.add("--sun-misc-unsafe-memory-access=allow");
+        if (box.hidesFiles()) {
+            command.add(SEED_FROM_FILE);
+        }
         boolean archived = box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE));
         if (archived) {
             command.add("-XX:SharedArchiveFile=" + HostArchive.FILE);
