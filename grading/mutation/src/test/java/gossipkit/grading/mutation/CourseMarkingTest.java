@@ -92,7 +92,8 @@ class CourseMarkingTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"rules: false, points: {merge: 35, restart: 0}", "dropChecks: [delete.any-history-with-deletes]"})
+            strings = {"rules: false, points: {merge: 35, restart: 0}", "dropChecks: [delete.any-history-with-deletes]"
+            })
     @Tag("weekly")
     void eachMutantOfPitGetsWhatAGradeGives(String settings) throws Ungradable {
         Lab lab = CourseLabs.of("versions", settings);

@@ -113,7 +113,8 @@ abstract class HostileCorpus {
     }
 
     Stream<Entry> refusedEntries() throws IOException {
-        return entries().filter(entry -> entry.withoutTheGate().isPresent())
+        return entries()
+                .filter(entry -> entry.withoutTheGate().isPresent())
                 .filter(entry -> !entry.name().matches(TRIED_IN_EACH_BOX));
     }
 

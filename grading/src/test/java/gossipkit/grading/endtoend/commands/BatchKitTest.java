@@ -91,8 +91,9 @@ class BatchKitTest {
     @Test
     @Tag("weekly")
     void theClassReportNamesTheMutantThatASubmissionIs() throws Exception {
-        KnownMutant mutant =
-                KnownMutants.of(Labs.of("versions"), Equipment.ofKit().mutants().get()).get(0);
+        KnownMutant mutant = KnownMutants.of(
+                        Labs.of("versions"), Equipment.ofKit().mutants().get())
+                .get(0);
         Path bob = Files.createDirectory(submissions.resolve("bob"));
         for (var file : new Subjects().find(mutant.argument()).files().entrySet()) {
             Files.writeString(bob.resolve(file.getKey()), file.getValue());

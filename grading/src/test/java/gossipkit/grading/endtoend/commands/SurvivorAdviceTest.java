@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

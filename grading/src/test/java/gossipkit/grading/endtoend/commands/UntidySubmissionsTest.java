@@ -73,7 +73,13 @@ class UntidySubmissionsTest {
         handInUntidily(VERSIONS, folder.resolve("class/untidy"));
         write(folder.resolve("class/locked.rar"), "Rar!");
 
-        kit("batch", folder.resolve("class").toString(), "--lab=versions", "--no-mutants", "--jobs=1", "--isolation=none");
+        kit(
+                "batch",
+                folder.resolve("class").toString(),
+                "--lab=versions",
+                "--no-mutants",
+                "--jobs=1",
+                "--isolation=none");
 
         Path out = folder.resolve("class-grades");
         assertThat(screen.toString()).contains("2 graded, 1 UNREADABLE", "graded now: 1", "locked.rar is not a zip");

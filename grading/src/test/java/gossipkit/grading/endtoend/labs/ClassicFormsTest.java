@@ -96,7 +96,9 @@ class ClassicFormsTest {
 
     /** Swim has too many forms to grade each one whole. */
     static Stream<Arguments> mutantsAndForms() {
-        Stream<Arguments> all = labs().flatMap(lab -> (lab.equals(Labs.flagship()) ? Stream.of(MUTANTS) : Stream.of(MUTANTS, FORMS))
+        Stream<Arguments> all = labs().flatMap(lab -> (lab.equals(Labs.flagship())
+                        ? Stream.of(MUTANTS)
+                        : Stream.of(MUTANTS, FORMS))
                 .flatMap(folder -> CourseFolder.entries(folder.resolve(lab.id())).stream())
                 .filter(file -> file.toString().endsWith(".diff")
                         && CHOSEN.test(file.getFileName().toString()))

@@ -29,8 +29,9 @@ class ClassicMistakesTest {
                 subjects, subjects, IsolatedSubjects::start, lab -> checks, SuiteSettings.outcomesOnly(), List::of);
         StringWriter out = new StringWriter();
 
-        int status =
-                Kit.commandLine(equipment).setOut(new PrintWriter(out, true)).execute("grade", "mutant:timeout-ignores-the-ack");
+        int status = Kit.commandLine(equipment)
+                .setOut(new PrintWriter(out, true))
+                .execute("grade", "mutant:timeout-ignores-the-ack");
 
         assertThat(status).isOne();
         assertThat(out.toString().lines().findFirst().orElseThrow())

@@ -91,7 +91,13 @@ class AssertionSearchTest {
     void eachWayToAssertCounts(boolean found, String members, @TempDir Path folder) throws IOException {
         Path source = Files.writeString(folder.resolve("Sample.java"), TESTS.formatted(members) + LAB);
         Path junit4 = Files.writeString(folder.resolve("Test.java"), JUNIT_4);
-        assertThat(JAVAC.getTask(null, FILES, null, List.of("-proc:none"), null, FILES.getJavaFileObjects(source, junit4))
+        assertThat(JAVAC.getTask(
+                                null,
+                                FILES,
+                                null,
+                                List.of("-proc:none"),
+                                null,
+                                FILES.getJavaFileObjects(source, junit4))
                         .call())
                 .isTrue();
         ClassNode type = ClassFiles.parse(Files.readAllBytes(folder.resolve("Sample.class")));
