@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * No report has {@link Contradictions} or untrue {@link Expectations}. {@code FailureRecordsOfKitTest} reads those of
- * the written mutants. {@code -Dlab=LAB} chooses a lab, and all of its mutants in place of one in eight.
+ * some written mutants. {@code -Dlab=LAB} chooses a lab, and all of its mutants in place of one in eight.
  */
 @Tag("weekly")
 class TruthfulReportsTest {

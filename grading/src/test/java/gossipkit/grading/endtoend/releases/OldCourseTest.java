@@ -65,6 +65,19 @@ class OldCourseTest {
         instructor = new WorkingFolder(folder);
     }
 
+    static Stream<Release> withImportedLab() {
+        return Release.since("1.3.0");
+    }
+
+    @ParameterizedTest
+    @MethodSource("withImportedLab")
+    @Tag("weekly")
+    void theCourseOfEachReleaseOpens(Release release) throws Exception {
+        unpack(release, "imported.zip");
+
+        assertThat(instructor.kit(0, "course check --course course")).contains("till");
+    }
+
     /** The course has three hints and a late policy, which both JVMs of {@code verify} must show. */
     @Test
     @Tag("weekly")
@@ -275,6 +288,19 @@ class OldCourseTest {
                 .contains("exercise/till/README.md", "tests/till/BasketTest.java")
                 .doesNotContain("VoucherTest", "projects.json");
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
+    }
+
+    @Test
+    @Tag("weekly")
+    void anUpdateOfTheLabKeepsItsChecksScoresAndHints() throws Exception {
+        unpack(Release.latest(), "imported.zip");
+
+        assertThat(instructor.kit(0, "lab import till --update --course course"))
+                .doesNotContain("New check", "In no task");
+        instructor.kit(0, "batch submissions --out results --no-mutants --jobs 1" + TILL);
+
+        assertSameColumns("results/grades.csv", 8);
+        assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
     }
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
