@@ -26,6 +26,7 @@ class SleepTimeoutTest {
                 static void nanos(long millis) throws InterruptedException { Thread.sleep(millis, 1); }
                 static void duration(long millis) throws InterruptedException { Thread.sleep(Duration.ofMillis(millis)); }
                 static void unit(long millis) throws InterruptedException { TimeUnit.MILLISECONDS.sleep(millis); }
+                static void await(java.util.Queue<?> items) throws InterruptedException { while (items.poll() == null) Thread.sleep(10); }
                 static void quietly(long millis) { try { Thread.sleep(millis); } catch (Throwable ignored) {} }
             }
             """;
@@ -56,6 +57,16 @@ class SleepTimeoutTest {
                     other.join(20);
                     other.interrupt();
                     other.join();
+                }
+                @Test @Timeout(60) void pollsForAnotherThread() throws Exception {
+                    java.util.Queue<String> items = new ConcurrentLinkedQueue<>();
+                    new Thread(new FutureTask<>(() -> { Thread.sleep(1_000); return items.add("late"); })).start();
+                    Work.await(items);
+                }
+                @Test @Timeout(60) void negativeTime() {
+                    assertThrows(IllegalArgumentException.class, () -> Work.millis(-1));
+                    assertThrows(IllegalArgumentException.class, () -> Work.nanos(-1));
+                    assertDoesNotThrow(() -> { Work.duration(-1); Work.unit(-1); });
                 }
                 @Test @Timeout(60) void interruptedBefore() {
                     Thread.currentThread().interrupt();

@@ -26,6 +26,9 @@ public final class RepeatableJdk {
     /** Each reading moves the clock, so that a loop which waits for it ends. */
     private static final long NANOS_PER_READING = 10_000;
 
+    /** A submission really waits only this long before its timeout, so that it is not taken for a hang. */
+    private static final long REAL_SLEEP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
     private static final String ALGORITHM = "L64X128MixRandom";
 
     private static SplittableRandom seeds = new SplittableRandom(0);
@@ -120,11 +123,16 @@ public final class RepeatableJdk {
 
     @Replaces("java/lang/Thread.sleep")
     public static void sleep(long millis) throws InterruptedException {
-        sleep(TimeUnit.MILLISECONDS, millis);
+        sleep(millis, 0);
     }
 
     @Replaces("java/lang/Thread.sleep")
     public static void sleep(long millis, int nanos) throws InterruptedException {
+        if (millis < 0) {
+            throw new IllegalArgumentException("timeout value is negative");
+        } else if (nanos < 0 || nanos >= TimeUnit.MILLISECONDS.toNanos(1)) {
+            throw new IllegalArgumentException("nanosecond timeout value out of range");
+        }
         sleep(Duration.ofMillis(millis).plusNanos(nanos));
     }
 
@@ -148,11 +156,13 @@ public final class RepeatableJdk {
 
     /**
      * How long a sleep really takes in a test with threads. The test's own sleep must let them work. A submission must
-     * not delay its grading, so it waits only before it would fail a timeout: one of the threads may yet interrupt it.
+     * not delay its grading, so it waits only near the end of a timeout: a thread may yet deliver what it polls for, or
+     * interrupt it.
      */
     private static long realNanos(long nanos) {
         long left = SleepTimeout.nanosLeft();
-        return nanos <= left && SubmissionScope.isRunning() ? 0 : Math.min(nanos, left);
+        long skipped = SubmissionScope.isRunning() ? Math.max(0, left - REAL_SLEEP_NANOS_MAX) : 0;
+        return Math.max(0, Math.min(nanos, left) - skipped);
     }
 
     @Replaces("java/time/InstantSource.system")
