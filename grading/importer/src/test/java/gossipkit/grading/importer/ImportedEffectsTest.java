@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +130,18 @@ class ImportedEffectsTest {
                 try { Thread.sleep(1); assert false; } catch (InterruptedException e) { assert !self.isInterrupted(); }
                 self.interrupt();
                 """)).isEmpty();
+    }
+
+    @Test
+    void aTestAndASubmissionAgreeOnTheNameAndIdOfTheirThread(@TempDir Path folder) throws Ungradable {
+        String thread = "Thread.currentThread().getName() + Thread.currentThread().threadId()";
+        TimedLab lab = TimedLab.of(
+                folder, "class Work { static String log() { return " + thread + "; } }", """
+                class Tests { @org.junit.jupiter.api.Test void logs() { assert Work.log().equals(%s); } }
+                """.formatted(thread));
+
+        assertThat(lab.losses()).isEmpty();
+        assertThat(lab.localOutcomes()).containsExactly(Outcome.PASSED);
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ public final class StandIns {
         return writer.toByteArray();
     }
 
-    /** Rewrites a test class so that it sees the submission's hash codes, and a fixed order in its hash tables. */
+    /** Rewrites a test class so that it sees the submission's hash codes and thread id, and a fixed order in its tables. */
     public static byte[] hashesIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
         CallRewriter hashes = new CallRewriter(writer, "hash-") {
@@ -80,7 +80,7 @@ public final class StandIns {
             protected Optional<Consumer<MethodVisitor>> replacement(
                     int opcode, String owner, String name, String type, boolean ofInterface) {
                 return of(opcode, owner, name, type, ofInterface)
-                        .filter(call -> name.matches("<init>|hash|hashCode|identityHashCode"));
+                        .filter(call -> name.matches("<init>|hash|hashCode|identityHashCode|threadId|getId"));
             }
         };
         new ClassReader(classFile).accept(hashes, 0);

@@ -49,6 +49,7 @@ public final class MemberJvm {
     /** Makes the JDK stand-ins use this state on all threads until another enters, for tests that start threads. */
     public void enterAllThreads() {
         testThread = Thread.currentThread();
+        testThread.setName(ThreadCalls.MAIN_NAME);
         sharedByAllThreads = this;
     }
 

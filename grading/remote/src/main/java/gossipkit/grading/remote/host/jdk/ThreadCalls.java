@@ -2,9 +2,12 @@ package gossipkit.grading.remote.host.jdk;
 
 /**
  * Stands in for the calls with which code looks at its thread. The grader's thread has another id and name in each run,
- * so a submission sees the thread "main" with the id 1 in its place. A thread that a test has started stays as it is.
+ * so a submission sees the thread "main" with the id 1 in its place. A teacher's test keeps the real thread, with that
+ * name and id. A thread that a test has started stays as it is.
  */
 public final class ThreadCalls {
+
+    static final String MAIN_NAME = "main";
 
     private static final long MAIN_ID = 1;
     private static final Thread MAIN = new MainThread();
@@ -25,7 +28,7 @@ public final class ThreadCalls {
     }
 
     public static long threadId(Thread thread) {
-        return thread == MAIN ? MAIN_ID : thread.threadId();
+        return thread == MAIN || thread == MemberJvm.current().testThread().orElse(MAIN) ? MAIN_ID : thread.threadId();
     }
 
     public static boolean isAlive(Thread thread) {
@@ -39,7 +42,7 @@ public final class ThreadCalls {
     private static final class MainThread extends Thread {
 
         MainThread() {
-            super(null, null, "main", 0, false);
+            super(null, null, MAIN_NAME, 0, false);
             setDaemon(false);
             setPriority(NORM_PRIORITY);
         }
