@@ -9,19 +9,27 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Finds the scripts and version catalogs that give a Gradle project its dependencies. It runs none of them. */
 public final class GradleBuild {
 
+    private static final String DEFAULT_NAME = "libs";
     private static final String CATALOG = "gradle/libs.versions.toml";
-    private static final Pattern NAMED_CATALOG =
-            Pattern.compile("(\\w+)['\")]*\\s*\\{\\s*from\\W+files\\W*?['\"]([^'\"]+)");
+
+    /** The name of a block, and its statements. Those of a catalog have no blocks of their own. */
+    private static final Pattern BLOCK = Pattern.compile("(\\w+)['\")]*\\s*\\{([^{}]*)");
+
+    private static final Pattern FROM_FILE = Pattern.compile("\\bfrom\\W+files\\W*?['\"]([^'\"]+)");
+    private static final Pattern PROJECT_ACCESSOR = Pattern.compile("\\bprojects((?:\\.\\w+)+)");
+    private static final Pattern PROJECT_PATH = Pattern.compile("['\"]:?([\\w:-]+)['\"]");
     private static final Pattern OTHER_PROJECT =
             Pattern.compile("\\bproject\\s*\\(\\s*(?:path\\W+?)?['\"]:?([\\w:.-]+)");
     private static final Pattern APPLIED_SCRIPT =
@@ -76,10 +84,8 @@ public final class GradleBuild {
     private List<Path> usedBy(Path user) {
         String code = codeOf(user);
         List<Path> used = new ArrayList<>();
-        OTHER_PROJECT
-                .matcher(code)
-                .results()
-                .forEach(project -> scriptIn(root.resolve(project.group(1).replace(':', '/')), "build")
+        Stream.concat(firstGroups(OTHER_PROJECT, code), projectsByAccessor(code))
+                .forEach(project -> scriptIn(root.resolve(project.replace(':', '/')), "build")
                         .ifPresent(used::add));
         APPLIED_SCRIPT
                 .matcher(code)
@@ -90,6 +96,25 @@ public final class GradleBuild {
                 .forEach(used::add);
         conventionPlugins().filter(plugin -> code.contains(idOf(plugin))).forEach(used::add);
         return used;
+    }
+
+    /** The accessor of {@code :road:city-maps} is {@code projects.road.cityMaps}. */
+    private Stream<String> projectsByAccessor(String code) {
+        List<String> accessors =
+                firstGroups(PROJECT_ACCESSOR, code).map(GradleBuild::lettersOf).toList();
+        return firstGroups(PROJECT_PATH, settings()).filter(path -> accessors.contains(lettersOf(path)));
+    }
+
+    private static String lettersOf(String name) {
+        return name.replaceAll("[-_.:]", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static Stream<String> firstGroups(Pattern pattern, String code) {
+        return pattern.matcher(code).results().map(match -> match.group(1));
+    }
+
+    private String settings() {
+        return scriptIn(root, "settings").map(GradleBuild::codeOf).orElse("");
     }
 
     private Stream<Path> conventionPlugins() {
@@ -104,15 +129,18 @@ public final class GradleBuild {
 
     /** The version catalogs, by the names that scripts use for them. */
     Map<String, VersionCatalog> catalogs() {
-        Map<String, Path> files = new HashMap<>(Map.of("libs", root.resolve(CATALOG)));
-        scriptIn(root, "settings").stream()
-                .flatMap(settings -> NAMED_CATALOG.matcher(codeOf(settings)).results())
-                .forEach(named -> files.put(named.group(1), root.resolve(named.group(2))));
+        Map<String, String> blocks = new HashMap<>(Map.of(DEFAULT_NAME, ""));
+        BLOCK.matcher(StringUtils.substringAfter(settings(), "versionCatalogs"))
+                .results()
+                .forEach(block -> blocks.put(block.group(1), block.group(2)));
         Map<String, VersionCatalog> catalogs = new HashMap<>();
-        files.forEach((name, file) -> {
-            if (Files.isRegularFile(file)) {
-                catalogs.put(name, new VersionCatalog(file));
-            }
+        blocks.forEach((name, statements) -> {
+            Optional<Path> file = firstGroups(FROM_FILE, statements)
+                    .findFirst()
+                    .or(() -> name.equals(DEFAULT_NAME) ? Optional.of(CATALOG) : Optional.empty())
+                    .map(root::resolve)
+                    .filter(Files::isRegularFile);
+            catalogs.put(name, new VersionCatalog(file, statements));
         });
         return catalogs;
     }

@@ -21,16 +21,17 @@ import java.util.stream.Stream;
  */
 final class GradleDependencies {
 
+    /** Kotlin puts the name in quotes where it has no accessor for it, as in {@code subprojects}. */
     private static final Pattern CONFIGURATION =
-            Pattern.compile("(?i)(test)?(implementation|api|compile|runtime)(Only)?|mavenBom");
+            Pattern.compile("(?i)\"?(test)?(implementation|api|compile|runtime)(Only)?\"?|mavenBom");
 
     /** Matches {@code group: 'a', name: 'b', version: '1'}, and the same with equals signs. */
     private static final String NAMED_ARGUMENTS =
             "group\\W+(?<group>[\\w.-]+)\\W+name\\W+(?<name>[\\w.-]+)['\"](\\W+version\\W+?['\"](?<version>[^'\"]+))?";
 
-    /** Matches {@code libs.a.b}, and {@code libs.findLibrary("a-b")} in a convention plugin. */
+    /** Matches {@code libs.a.b}, {@code rootProject.libs.a}, and {@code libs.findLibrary("a-b")} in a convention plugin. */
     private static final String ACCESSOR =
-            "(?<catalog>\\w+)\\.(find(?<table>Library|Bundle)\\W+)?(?<alias>\\w[\\w.-]*)";
+            "((rootProject|project)\\.)*(?<catalog>\\w+)\\.(find(?<table>Library|Bundle)\\W+)?(?<alias>\\w[\\w.-]*)";
 
     private static final Pattern ARGUMENT = Pattern.compile("(?<platform>[pP]latform\\s*\\(\\s*)?(" + NAMED_ARGUMENTS
             + "|['\"](?<literal>[^'\"]*)['\"]|" + ACCESSOR + ")");

@@ -6,22 +6,64 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /** A Gradle version catalog, such as {@code gradle/libs.versions.toml}. */
 final class VersionCatalog {
 
-    private final JsonNode tables;
+    /** Matches a statement such as {@code library("maps", "org.road", "maps").versionRef("road")}. */
+    private static final Pattern DECLARATION =
+            Pattern.compile("\\b(version|library|bundle)\\s*\\(([^)]*)\\)+(\\s*\\.version(Ref)?\\W+([\\w.+-]+))?");
 
-    /** @throws UsageError if the file is not TOML */
-    VersionCatalog(Path file) {
+    private static final Pattern LITERAL = Pattern.compile("['\"]([^'\"]*)['\"]");
+
+    private final ObjectNode tables;
+
+    /**
+     * @param statements those of the catalog's block in the settings, which add to its file
+     * @throws UsageError if the file is not TOML
+     */
+    VersionCatalog(Optional<Path> file, String statements) {
+        tables = file.map(VersionCatalog::read).orElseGet(JsonNodeFactory.instance::objectNode);
+        DECLARATION.matcher(statements).results().forEach(this::declare);
+    }
+
+    private static ObjectNode read(Path file) {
         try {
-            tables = new TomlMapper().readTree(TextFile.read(file));
+            return new TomlMapper().readValue(TextFile.read(file), ObjectNode.class);
         } catch (JacksonException e) {
             throw new UsageError(file + " is not valid TOML: " + e.getOriginalMessage() + ". Correct it", e);
+        }
+    }
+
+    /** Adds a statement as a file would have it. One whose arguments are computed is left out. */
+    private void declare(MatchResult statement) {
+        List<String> literals = LITERAL.matcher(statement.group(2))
+                .results()
+                .map(literal -> literal.group(1))
+                .toList();
+        if (literals.size() < 2) {
+            return;
+        }
+        String alias = literals.getFirst();
+        List<String> values = literals.subList(1, literals.size());
+        if (statement.group(1).equals("version")) {
+            tables.withObjectProperty("versions").put(alias, values.getFirst());
+        } else if (statement.group(1).equals("bundle")) {
+            values.forEach(tables.withObjectProperty("bundles").putArray(alias)::add);
+        } else {
+            ObjectNode library = tables.withObjectProperty("libraries").putObject(alias);
+            library.put("module", String.join(":", values));
+            if (statement.group(3) != null) {
+                library.putObject("version").put(statement.group(4) == null ? "require" : "ref", statement.group(5));
+            }
         }
     }
 

@@ -68,6 +68,7 @@ class GradleDependenciesTest {
         // implementation 'org.road:old:1'                                    | ``
         implementation "org.road:lanes:$lanes"                                | ``
         implementation(libs.signs)                                            | signs 1
+        api rootProject.libs.signs; "api"(project.rootProject.libs.tolls)     | signs 1; tolls 5
         api libs.signs.large,NEWLINE libs.city.maps NEWLINE println libs.bom  | large 1.2; maps 2
         implementation(libs.signs.asProvider()) { exclude 'org.road:old:1' }  | signs 1
         api(libs.lanes); api(libs.tolls); api(libs.ramps)                     | lanes 3.5; tolls 5; ramps (1,2)
@@ -96,6 +97,34 @@ class GradleDependenciesTest {
         write("buildSrc/src/main/groovy/road.unused.gradle", "dependencies { api libs.ramps }");
 
         assertThat(dependencies().split("; ")).containsExactlyInAnyOrder("bridges 9", "signs 1", "tolls 5");
+    }
+
+    @Test
+    void aProjectMayBeNamedByItsAccessor() {
+        project("dependencies { implementation(projects.road.cityMaps) }");
+        write("settings.gradle", "include ':app', ':road:city-maps', 'lib'");
+        write("road/city-maps/build.gradle", "dependencies { api libs.signs }");
+        write("lib/build.gradle", "dependencies { api libs.tolls }");
+
+        assertThat(dependencies()).isEqualTo("signs 1");
+    }
+
+    @Test
+    void theSettingsMayDeclareACatalogOrAddToOne() {
+        project("dependencies { api tools.bundles.all; api libs.signs; api libs.kerbs }");
+        write("settings.gradle", """
+                dependencyResolutionManagement { versionCatalogs {
+                    libs { library('kerbs', 'org.road', 'kerbs').version('4') }
+                    create("tools") {
+                        version("road", "2.1")
+                        library("paint", "org.road:paint:3")
+                        library("tar", "org.road", "tar").versionRef("road")
+                        bundle("all", listOf("paint", "tar"))
+                    }
+                } }
+                """);
+
+        assertThat(dependencies()).isEqualTo("paint 3; tar 2.1; signs 1; kerbs 4");
     }
 
     @Test
