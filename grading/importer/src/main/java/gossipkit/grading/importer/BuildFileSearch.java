@@ -26,7 +26,7 @@ final class BuildFileSearch {
 
     private static final String SCRIPT = ".*\\.gradle(\\.kts)?|(.*/)?pom\\.xml";
     private static final String TOOL_SETTINGS =
-            "(?i:.*(style|pmd|spotbugs|findbugs|(?<![a-z])(format|lint)|suppress|ruleset|header|licen[sc]e|assembly|manifest).*)";
+            "(?i:.*(style|checks\\.xml|pmd|spotbugs|findbugs|(?<![a-z])(format|lint)|suppress|ruleset|header|licen[sc]e|assembly|manifest).*)";
 
     /** The build's files among those with a name that begins with a dot. The import reads no others. */
     static final Pattern HIDDEN_BY_DOT =

@@ -74,6 +74,14 @@ class BuildFileSearchTest {
     }
 
     @Test
+    void learnersGetStyleRulesUnderTheNameThatCheckstyleGivesThem() throws IOException {
+        SampleExercise exercise = project("", List.of("config/google_checks.xml"))
+                .with("in/pom.xml", "<configLocation>config/google_checks.xml</configLocation>");
+
+        assertThat(given(exercise.draft(""))).containsExactly("config/google_checks.xml", "pom.xml");
+    }
+
+    @Test
     void learnersGetAMavenBuildWithItsWrapperParentAndSettings() throws IOException {
         SampleExercise exercise = project(
                         "",

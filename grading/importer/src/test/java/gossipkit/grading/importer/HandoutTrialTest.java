@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,17 @@ class HandoutTrialTest {
             build.xml  | <!-- lib/a.jar --> Pile.java result.jar | The handout compiles
             """)
     void theTrialSaysWhatAHandoutLacks(String path, String text, String expected) throws IOException {
+        assertThat(trial(path, text, Optional.empty())).contains(expected);
+    }
+
+    @Test
+    void aPomThatLearnersDoNotGetLacksNothing() throws IOException {
+        assertThat(trial("pom.xml", "<systemPath>lib/a.jar</systemPath>", Optional.of("They get a generated one")))
+                .contains("They get a generated one", "The handout compiles")
+                .doesNotContain("Warning");
+    }
+
+    private String trial(String path, String text, Optional<String> note) throws IOException {
         SampleExercise exercise = new SampleExercise(folder)
                 .with("in/Pile.java", "class Pile { int top() { return 1; } }")
                 .with(
@@ -41,13 +53,8 @@ class HandoutTrialTest {
         Path lab = exercise.draft("");
         exercise.with("in/lib/a.jar", "");
         SortedMap<String, byte[]> handout = new TreeMap<>(Map.of(path, text.getBytes(StandardCharsets.UTF_8)));
+        HandoutDraft draft = new HandoutDraft(handout, "", Optional.empty(), note);
 
-        assertThat(new HandoutTrial(
-                                lab,
-                                folder.resolve("in"),
-                                new HandoutDraft(handout, "", Optional.empty(), Optional.empty()),
-                                JavaRelease.DEFAULT)
-                        .text(new SearchPath("")))
-                .contains(expected);
+        return new HandoutTrial(lab, folder.resolve("in"), draft, JavaRelease.DEFAULT).text(new SearchPath(""));
     }
 }
