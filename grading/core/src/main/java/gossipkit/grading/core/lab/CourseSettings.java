@@ -48,13 +48,14 @@ public final class CourseSettings {
 
     /** The top-level keys. A lab's key among them gets its own error, since missing indentation is common. */
     private static Map<String, CardNode> topLevelEntries(CardNode root, List<String> labs) {
+        List<String> keys = List.of(NAME, JavaSetting.KEY, LABS);
         root.entriesIfAny().forEach((key, node) -> {
-            if (labs.contains(key) || LabSettings.KEYS.contains(key) && !key.equals(JavaSetting.KEY)) {
+            if (!keys.contains(key) && (labs.contains(key) || LabSettings.KEYS.contains(key))) {
                 throw node.wrongKey("belongs below " + (labs.contains(key) ? "\"labs:\"" : "a lab in \"labs:\"")
                         + ", and further to the right");
             }
         });
-        return root.entriesAmong(List.of(NAME, JavaSetting.KEY, LABS), "key");
+        return root.entriesAmong(keys, "key");
     }
 
     private static String name(CardNode node) {

@@ -134,6 +134,16 @@ public class CourseSettingsTest {
         assertThat(set("versions", text)).usingRecursiveComparison().isEqualTo(lab);
     }
 
+    @Test
+    void aLabMayHaveTheNameOfAKey() {
+        List<String> labs = List.of("name", "labs", "versions");
+
+        assertThat(CourseSettings.read("course.yaml", "name: Names\nlabs: {versions: {}}", labs, Labs::whole)
+                        .terms()
+                        .course())
+                .contains("Names");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             nmae: x                                         | 1: there is no key "nmae"; did you mean name?
