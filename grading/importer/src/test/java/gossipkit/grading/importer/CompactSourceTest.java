@@ -1,6 +1,7 @@
 package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.submission.SourceOutline;
@@ -103,6 +104,8 @@ class CompactSourceTest {
                 .with("copy/Scratch.java", "void main() {}")
                 .with("renamed/Main.java", LADDER)
                 .with("renamed/LadderTest.java", TEST)
+                .with("unclear/Main.java", LADDER)
+                .with("unclear/Hello.java", "void main() {}")
                 .with("wrong/Ladder.java", LADDER.replace("range(0", "range(1"));
 
         assertThat(SampleExercise.failures(exercise.gradeFolder("copy"))).isEmpty();
@@ -110,6 +113,8 @@ class CompactSourceTest {
         assertThat(SampleExercise.failures(exercise.gradeFolder("wrong")))
                 .startsWith("ladder.asks")
                 .doesNotContain("ladder.rung");
+        assertThatThrownBy(() -> exercise.gradeFolder("unclear"))
+                .hasMessageContaining("different files that could be the class Ladder: Hello.java, Main.java");
         assertThat(folder.resolve("course/labs/own/mutants")).isNotEmptyDirectory();
     }
 }

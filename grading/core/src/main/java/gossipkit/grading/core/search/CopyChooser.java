@@ -117,10 +117,13 @@ final class CopyChooser {
 
     private Ungradable ambiguous() {
         String paths = left.stream().limit(FILES_LISTED).map(SourceFile::path).collect(Collectors.joining(", "));
+        // A compact source file does not say which class it is meant to be.
+        boolean areCopies = left.stream().noneMatch(file -> file.outline().isCompact());
         return new Ungradable(
                 Verdict.AMBIGUOUS,
                 subject,
-                subject + " has different versions of the class " + type + ": " + paths
-                        + (left.size() > FILES_LISTED ? ", ..." : "") + "; keep only the one that is to be graded");
+                subject + " has different " + (areCopies ? "versions of" : "files that could be") + " the class " + type
+                        + ": " + paths + (left.size() > FILES_LISTED ? ", ..." : "")
+                        + "; keep only the one that is to be graded");
     }
 }
