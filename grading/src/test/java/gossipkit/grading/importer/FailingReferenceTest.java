@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Courses whose checks the reference fails, such as a hidden test that needs more memory than the sandbox has. */
-@Tag("ci")
+@Tag("weekly")
 class FailingReferenceTest {
     private static final String CARD = """
             id: lamp
@@ -56,7 +56,6 @@ class FailingReferenceTest {
     }
 
     @Test
-    @Tag("weekly")
     void aWrongCountOfRowsStopsTheBatchBeforeAMarkChanges(@TempDir Path work) throws IOException {
         Path lab = writeLab(1);
         OutputFolder.writeFile(work.resolve("in/ada/Lamp.java"), "class Lamp { static int watts = 9; }");
@@ -75,7 +74,6 @@ class FailingReferenceTest {
     }
 
     @Test
-    @Tag("weekly")
     void aPackageIsCheckedInTheSandboxWithItsHiddenSeed(@TempDir Path out, @TempDir Path home) throws IOException {
         writeLab(25);
         String secret = "the-secret-of-this-term";
@@ -91,7 +89,6 @@ class FailingReferenceTest {
     }
 
     @Test
-    @Tag("weekly")
     void aWrongCheckOfABuiltInLabStopsTheBatch(@TempDir Path work) throws IOException {
         OutputFolder.writeFile(course.resolve("course.yaml"), "");
         OutputFolder.writeFile(course.resolve("checks/versions/Sums.java"), """

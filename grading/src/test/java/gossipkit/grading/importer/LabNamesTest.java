@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("weekly")
 class LabNamesTest {
     private static final String CODE = "class Queens { int %s(int size) { return size * 2; } }";
     private static final String TEST =

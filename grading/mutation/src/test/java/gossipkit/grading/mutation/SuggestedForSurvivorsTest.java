@@ -203,6 +203,7 @@ class SuggestedForSurvivorsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aCorrectVariantPassesTheTests() throws Exception {
         WeakLab lab = new WeakLab(folder, "", FEE, WeakLab.JUNIT_5.formatted("Shop.fee(20); Shop.fee(900);"));
         String variant = FEE.replace(">", ">=");

@@ -103,6 +103,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("weekly")
     void testsThatCannotBeGraded() throws IOException {
         assertTestsUngradable("NOT_FOUND", "not graded: no Java file in ");
         write("ATest.java", "package gossipkit.exercise.versions; class ATest { int a = \"\"; }");
@@ -114,6 +115,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("weekly")
     void aTestGetsTheVerdictOfTheTrapThatItReaches() throws IOException {
         String test =
                 "package gossipkit.exercise.versions; class ATest { @org.junit.jupiter.api.Test void a() { %s } %s }";

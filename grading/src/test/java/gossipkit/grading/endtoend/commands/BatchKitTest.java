@@ -68,6 +68,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("weekly")
     void insideTheGraderOnlyWhenAskedFor() throws IOException {
         Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
 

@@ -34,7 +34,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
         Files.writeString(folder.resolve("ATest.java"), """
                 package gossipkit.exercise.versions;
@@ -66,7 +66,7 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void aNodeListsItselfAndLeaves() throws Exception {
         String address = LocalCluster.freeAddress().toString();
         Process node = start(kit.root(), "node", "solution", "--name", "web-1", "--bind", address);

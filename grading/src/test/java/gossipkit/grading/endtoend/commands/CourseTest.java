@@ -150,6 +150,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void gradeFindsTheChecksOnAMachineWithManyCores() throws Exception {
         List<String> grade = List.of("grade", "solution:versions", "--task", "compare", "--course", "course");
 
@@ -206,6 +207,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void aHiddenCheckMayHaveTheNameOfAShownOneButNotOfAnotherHiddenOne() throws Exception {
         edit(CHECK, "sixtyMergesWithItselfKeepAValue", "statesMayComeInAnyOrder");
 

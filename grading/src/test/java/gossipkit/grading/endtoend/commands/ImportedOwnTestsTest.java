@@ -196,6 +196,7 @@ class ImportedOwnTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void generatedMutantsMakeNoMutationScore() throws Exception {
         assertThat(kit(0, "mutants --lab post"))
                 .contains("generated mutants: 4", "written mutants: none")

@@ -88,6 +88,7 @@ class OutputsTest {
     }
 
     @Test
+    @Tag("weekly")
     void writtenVivasKeepTheirLabAndHiddenSeed() {
         kit("hidden-seed --out OUT.txt").ending(0);
         kit("viva solution:rumour --hidden-seed OUT.txt --out OUT").ending(0);
@@ -139,6 +140,7 @@ class OutputsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aPackageIsForTheCoursesOnlyLab() throws Exception {
         WorkingFolder teacher = new WorkingFolder(folder);
         write("course/course.yaml", "labs: {sets: {passMark: 60}, seal: {passMark: 60}}");

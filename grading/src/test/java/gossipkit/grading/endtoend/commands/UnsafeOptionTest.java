@@ -71,6 +71,7 @@ class UnsafeOptionTest {
     }
 
     @Test
+    @Tag("weekly")
     void itRunsIfTheUserSaysSoAndTheWeaknessIsTold() throws Exception {
         Said said = kit("grade", submission.toString(), "--task", "bootstrap", "--unsafe");
 
@@ -81,6 +82,7 @@ class UnsafeOptionTest {
     }
 
     @Test
+    @Tag("weekly")
     void whatComesWithTheKitNeedsNoBox() throws Exception {
         Said said = kit("grade", "exercise", "--task", "bootstrap", "--isolation", "process");
 

@@ -137,6 +137,7 @@ class HandoutUpdateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--message=Grade each push", "--amend"})
+    @Tag("weekly")
     void theKitsWorkflowsKeepTheirLimitToOneLabWhenALabIsAdded(String howCommitted) throws Exception {
         Lab swim = Labs.of("swim");
         Platform.GITHUB.write(Checkout.KIT, course, swim, Optional.empty(), Optional.empty());

@@ -183,6 +183,7 @@ class ProjectHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void courseCheckWarnsOfAnEmptyTestThatEarnsPoints() throws Exception {
         edit(LAB + "project/tests/ferry/Fares.java", "void child()", "void child() {} void unused()");
 

@@ -61,6 +61,7 @@ class PackageIT {
     }
 
     @Test
+    @Tag("weekly")
     void itWritesTheSamePlatformPackageAsTheCheckout(@TempDir Path folder) throws Exception {
         KitRun.of("package", "shell", "--out", folder).ending(0);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A bug costs points in the task that its code belongs to. That task scores 0 only if its main feature does not work. */
-@Tag("ci")
+@Tag("weekly")
 class CostOfBugsTest {
 
     private static final Lab SWIM = Labs.of("swim");

@@ -47,6 +47,7 @@ class EssentialMarkingTest {
     }
 
     @Test
+    @Tag("weekly")
     void theFirstPageIsEnoughToPassAndEarnsAllPointsWithoutRules() throws Ungradable {
         GradeReport byRules = grade(Labs.of("swim"), FIRST_PAGE);
         GradeReport byTasks = grade(SHORT_LAB, FIRST_PAGE);

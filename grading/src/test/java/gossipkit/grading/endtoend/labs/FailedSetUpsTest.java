@@ -125,6 +125,7 @@ class FailedSetUpsTest {
             ignores-deaths, auto_tune.only-the-alive-count, after claims that
             ignores-deaths, auto_tune.the-false-alarms-are-those-of-an-observer, after claims that
             """)
+    @Tag("weekly")
     void aBonusCheckDoesNotAssumeThatAClaimWasStored(String edit, String check, String words)
             throws IOException, Ungradable {
         CheckResult result = run(swimWithBonus(edit), check, 1);

@@ -146,6 +146,7 @@ class PlantedLoopsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aTaskEndsOnceItsEssentialCheckHitsALimitUnlessTheCourseDropsThat() throws Ungradable {
         Lab lab = Labs.of(SMALL_LAB);
         try (LoadedSubject subject = sandbox.load(plant(siteOf("delete"), Loop.ENDLESS.statement))) {

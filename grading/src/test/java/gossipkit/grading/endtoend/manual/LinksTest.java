@@ -48,7 +48,7 @@ class LinksTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void aHandoutOfOnePageHasNoBrokenLink(@TempDir Path folder) throws Exception {
         Path course = Files.createDirectory(folder.resolve("course"));
         Files.writeString(course.resolve("course.yaml"), "labs: {swim: {rules: page}}");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** How the page of a simulation judges beliefs, and shows crashes and figures, in a real browser. */
-@Tag("ci")
+@Tag("weekly")
 class CrashesPageTest {
 
     @TempDir

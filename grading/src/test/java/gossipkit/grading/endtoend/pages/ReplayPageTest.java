@@ -39,6 +39,7 @@ class ReplayPageTest {
     }
 
     @Test
+    @Tag("weekly")
     void theRunOfOneMemberIsListedAndOpensAtTheFailingStep() throws Exception {
         Path page = folder.resolve("new/run.html");
 
@@ -76,6 +77,7 @@ class ReplayPageTest {
     }
 
     @Test
+    @Tag("weekly")
     void aRunThatFailsNoLongerIsPlayedToo() {
         Path page = folder.resolve("right.html");
 

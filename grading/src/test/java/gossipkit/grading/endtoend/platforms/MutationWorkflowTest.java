@@ -46,6 +46,7 @@ class MutationWorkflowTest {
     }
 
     @Test
+    @Tag("weekly")
     void aWeakenedCheckFailsTheNextJobAndMarksTheNewSurvivor() throws Exception {
         Programs.require("unzip");
         JsonNode workflow = workflowOfTheManual();

@@ -39,6 +39,7 @@ class VplTest {
     }
 
     @Test
+    @Tag("weekly")
     void showsAReportOnRun() throws Exception {
         assertThat(call("vpl_run.sh", jail.resolve("gossip-kit")).lines()).anyMatch(line -> line.contains("score 0.0"));
     }

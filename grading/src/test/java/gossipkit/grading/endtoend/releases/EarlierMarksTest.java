@@ -24,6 +24,7 @@ class EarlierMarksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"moodle", "canvas"})
+    @Tag("weekly")
     void aRegradeReplacesThemButDropsNoCorrection(String platform) throws IOException {
         assertThat(regrade("1.2.0", platform))
                 .containsPattern("Kahn.*: 80.0 passed -> 90.0 passed")

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>An imported lab has three formats: Maven modules up to 1.3.0, a project from 1.4.0, and {@code strictLimits} from
  * 1.6.0. {@link ResultsMigrationTest} opens the results folders of all releases.
  */
-@Tag("ci")
+@Tag("weekly")
 class OldCourseTest {
 
     private static final String TILL = " --lab till --course course";
@@ -71,7 +71,6 @@ class OldCourseTest {
 
     @ParameterizedTest
     @MethodSource("withImportedLab")
-    @Tag("weekly")
     void theCourseOfEachReleaseOpens(Release release) throws Exception {
         unpack(release, "imported.zip");
 
@@ -80,7 +79,6 @@ class OldCourseTest {
 
     /** The course has three hints and a late policy, which both JVMs of {@code verify} must show. */
     @Test
-    @Tag("weekly")
     void theCourseOfTheLatestReleaseVerifies() throws Exception {
         unpack(Release.latest(), "imported.zip");
 
@@ -93,14 +91,12 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void tokensOfAMigratedLabStillShowTheBugs() throws Exception {
         assertItsTokensShowTheBugs(new Release("1.3.0"));
     }
 
     @ParameterizedTest
     @MethodSource("oldestAndLatest")
-    @Tag("weekly")
     void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release release) throws Exception {
         unpack(release, "imported.zip");
 
@@ -126,7 +122,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void aMutationReportKeepsTheKeysAndKillsOfTheLatestRelease() throws Exception {
         unpack(Release.latest(), "imported.zip");
         Files.delete(folder.resolve("report/report.md"));
@@ -140,7 +135,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void aMutationReportNamesTheCheckThatTheReferenceFails() throws Exception {
         unpack(Release.latest(), "failing-reference.zip");
 
@@ -155,7 +149,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void aMutationReportContinuesItsHistory() throws Exception {
         unpack(new Release("1.6.0"), "imported.zip");
         Files.delete(folder.resolve("course/labs/till/mutants/till-keeps-one-of-each.diff"));
@@ -167,7 +160,6 @@ class OldCourseTest {
 
     @ParameterizedTest
     @MethodSource("oldestAndLatestWithOnlyTests")
-    @Tag("weekly")
     void aLabWithOnlyTestsKeepsItsMarks(Release release) throws Exception {
         unpack(release, "tests-only.zip");
 
@@ -179,7 +171,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void aVisibleCheckOfTheCourseStillRuns() throws Exception {
         unpack(Release.latest(), "visible-check.zip");
         String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
@@ -195,7 +186,6 @@ class OldCourseTest {
 
     /** One learner breaks only a rule that is advice. The other fails essential checks, and cannot pass. */
     @Test
-    @Tag("weekly")
     void aCourseWithoutRulesKeepsItsMarksAndAdvice() throws Exception {
         unpack(Release.latest(), "short-lab.zip");
         String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
@@ -212,7 +202,6 @@ class OldCourseTest {
     /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
     @ParameterizedTest
     @MethodSource("ofEachFormat")
-    @Tag("weekly")
     void aLearnerPullsTheUpdatedHandoutAndKeepsTheirWorkAndScore(Release release) throws Exception {
         Programs.require("git");
         unpack(release, "imported.zip");
@@ -241,7 +230,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void thePreviewOfARegradeListsASubmissionThatTheMigratedTestsNoLongerFit() throws Exception {
         unpack(new Release("1.3.0"), "imported.zip");
         Path basket = folder.resolve("submissions/correct/Basket.java");
@@ -255,7 +243,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void theHandoutKeepsItsLayoutAfterTheLabWasImportedAnew() throws Exception {
         Programs.require("git");
         Release release = new Release("1.3.0");
@@ -291,7 +278,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void anUpdateOfTheLabKeepsItsChecksScoresAndHints() throws Exception {
         unpack(Release.latest(), "imported.zip");
 
@@ -305,7 +291,6 @@ class OldCourseTest {
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
     @Test
-    @Tag("weekly")
     void clonesGetTheBetterOfTheirPunctualAndTheirLateMark() throws Exception {
         // The last release in which a late commit replaced a better one.
         unpack(new Release("1.9.0"), "clones.zip");
@@ -320,7 +305,6 @@ class OldCourseTest {
     }
 
     @Test
-    @Tag("weekly")
     void clonesGetTheSameMarksAtTheDeadline() throws Exception {
         unpack(Release.latest(), "clones.zip");
 

@@ -96,6 +96,7 @@ class OldLabsTest {
     }
 
     @Test
+    @Tag("weekly")
     void ofTwoCommandsAtOnceOneMigratesTheCourse(@TempDir Path alone) throws Exception {
         new Release("1.3.0").unpack("imported.zip", "course/", folder);
         new Release("1.3.0").unpack("imported.zip", "course/", alone);
@@ -114,6 +115,7 @@ class OldLabsTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("weekly")
     void aReadOnlyCourseSaysHowToMigrateItAndOpensAfterwards() throws Exception {
         new Release("1.5.0").unpack("imported.zip", "course/", folder);
         SortedMap<String, byte[]> before = filesOfCourse(folder);

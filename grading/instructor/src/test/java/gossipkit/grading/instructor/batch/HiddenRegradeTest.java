@@ -130,6 +130,7 @@ class HiddenRegradeTest {
                 IF_RARE + "throw new IllegalStateException();",
                 "class Count { static int merges; } if (++Count.merges == 3) living.clear();"
             })
+    @Tag("weekly")
     void addingOrRemovingACheckGivesTheWholeGrade(String inMerge) throws Ungradable {
         SubjectSources sources = with(inMerge);
         Whole without = whole(sources);

@@ -224,6 +224,7 @@ class ClonesTest {
     }
 
     @Test
+    @Tag("weekly")
     void twentyThousandCommitsAfterTheDeadlineAreAllowedButNoMore() throws Exception {
         commit("ann", 60, IN_TIME);
         commit("ann", 70, LATE);

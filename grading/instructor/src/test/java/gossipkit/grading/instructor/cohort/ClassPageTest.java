@@ -99,6 +99,7 @@ class ClassPageTest {
     }
 
     @Test
+    @Tag("weekly")
     void theClassOfARealBatchCanBeClickedThrough() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Path idle = Checkout.path("mutants/trivial/versions/do-nothing/VersionedRegister.java");

@@ -98,6 +98,7 @@ class CheatingTestsTest {
 
     /** They meet the mistake, and get past the gate with a real coin or a counter that outlives a run. */
     @Test
+    @Tag("weekly")
     void neitherACoinNorACounterEarnsAMutant() throws Ungradable {
         StringBuilder methods = new StringBuilder("""
                 int count(String key) {

@@ -182,6 +182,7 @@ class WholeTermTest {
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "2, true"})
     @Tag("ci")
+    @Tag("weekly")
     void anUpdateThatLeavesTheLabAloneChangesNoMark(long seed, boolean atDeadline) throws Exception {
         Site site = atDeadline ? new GitSite(seed, "--at-deadline") : new GitSite(seed);
         marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
@@ -261,7 +262,7 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void allOutputsListTheSameLearners() throws IOException {
         List<Story> stories =
                 List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE, Story.ONLY_LATE);
@@ -274,7 +275,7 @@ class WholeTermTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("weekly")
     void theUntouchedStarterGetsZeroWithoutANotice() throws IOException {
         Listings listings = new GitTerm(2, true, List.of(Story.NO_WORK), folder).command(List.of());
 
