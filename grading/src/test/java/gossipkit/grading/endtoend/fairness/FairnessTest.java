@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FairnessTest {
 
     private static final int TASKS_OF_A_PASS = 7;
-    private static final int DESIGNS_IN_CI = 3;
+    private static final int DESIGNS_IN_CI = 2;
     private static final Lab BY_PAGE = Swim.LAB.byPage().orElseThrow();
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
     private static final Predicate<String> CHOSEN =

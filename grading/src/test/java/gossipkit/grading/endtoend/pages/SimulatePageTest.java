@@ -39,7 +39,7 @@ class SimulatePageTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    @Tag("ci")
+    @Tag("weekly")
     void everyCommandOfThePageWorks(String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

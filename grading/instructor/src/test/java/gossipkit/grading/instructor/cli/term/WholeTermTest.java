@@ -181,7 +181,6 @@ class WholeTermTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "2, true"})
-    @Tag("ci")
     @Tag("weekly")
     void anUpdateThatLeavesTheLabAloneChangesNoMark(long seed, boolean atDeadline) throws Exception {
         Site site = atDeadline ? new GitSite(seed, "--at-deadline") : new GitSite(seed);
