@@ -26,7 +26,7 @@ final class BuildFileSearch {
 
     private static final String SCRIPT = ".*\\.gradle(\\.kts)?|(.*/)?pom\\.xml";
     private static final String TOOL_SETTINGS =
-            "(?i:.*(style|checks\\.xml|pmd|spotbugs|findbugs|(?<![a-z])(format|lint)|suppress|ruleset|header|licen[sc]e|assembly|manifest).*)";
+            "(?i:.*(style|pmd|spotbugs|findbugs|(?<![a-z])(format|lint)|suppress|ruleset|header|licen[sc]e|assembly|manifest).*)";
 
     /** The build's files among those with a name that begins with a dot. The import reads no others. */
     static final Pattern HIDDEN_BY_DOT =
@@ -113,11 +113,13 @@ final class BuildFileSearch {
         if (!NAMES_FILES.matcher(script).matches()) {
             return List.of();
         }
-        return new ScriptReferences(script, TextFile.read(files.get(script)))
-                .among(files.keySet()).stream()
-                        .filter(path -> path.endsWith(".jar")
-                                ? exercise.libraries().isPublic(files.get(path))
-                                : MAY_BE_NAMED.matcher(path).matches() && !InstructionPages.looksPrivate(path))
-                        .toList();
+        ScriptReferences references = new ScriptReferences(script, TextFile.read(files.get(script)));
+        return references.among(files.keySet()).stream()
+                .filter(path -> path.endsWith(".jar")
+                        ? exercise.libraries().isPublic(files.get(path))
+                        : (references.namesAsRules(path)
+                                        || MAY_BE_NAMED.matcher(path).matches())
+                                && !InstructionPages.looksPrivate(path))
+                .toList();
     }
 }

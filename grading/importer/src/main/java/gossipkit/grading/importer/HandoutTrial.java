@@ -183,13 +183,12 @@ final class HandoutTrial {
                 .toList();
     }
 
-    /** A sentence for each file of the build that the teacher has and learners lack. A replaced pom needs none. */
+    /** A sentence for each file of the build that the teacher has and learners lack. */
     private List<String> lackedFiles() throws IOException {
         List<String> missing = missingFiles();
         List<String> problems = new ArrayList<>();
         for (String script : handout.keySet().stream()
                 .filter(BUILD_SCRIPT.asMatchPredicate())
-                .filter(path -> !(path.equals("pom.xml") && draft.note().isPresent()))
                 .toList()) {
             new ScriptReferences(script, TextFile.decode(handout.get(script)))
                     .among(missing)

@@ -74,11 +74,13 @@ class BuildFileSearchTest {
     }
 
     @Test
-    void learnersGetStyleRulesUnderTheNameThatCheckstyleGivesThem() throws IOException {
-        SampleExercise exercise = project("", List.of("config/google_checks.xml"))
-                .with("in/pom.xml", "<configLocation>config/google_checks.xml</configLocation>");
+    void learnersGetTheRulesThatAPluginReadsWhateverTheirName() throws IOException {
+        SampleExercise exercise = project("", List.of("config/ours.xml", "config/data.xml"))
+                .with(
+                        "in/pom.xml",
+                        "<configLocation>${basedir}/config/ours.xml</configLocation><a>config/data.xml</a>");
 
-        assertThat(given(exercise.draft(""))).containsExactly("config/google_checks.xml", "pom.xml");
+        assertThat(given(exercise.draft(""))).containsExactly("config/ours.xml", "pom.xml");
     }
 
     @Test

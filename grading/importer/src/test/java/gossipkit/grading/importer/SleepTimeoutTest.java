@@ -143,6 +143,23 @@ class SleepTimeoutTest {
 
     @Test
     @Tag("weekly")
+    void pollingForLongerThanAHangTakesCostsNothingWithinTheTimeout() throws Ungradable {
+        TimedLab lab = TimedLab.of(folder, WORK, """
+                import java.util.concurrent.*; import org.junit.jupiter.api.*;
+                class Tests {
+                    @Test @Timeout(300) void polls() throws Exception {
+                        java.util.Queue<String> items = new ConcurrentLinkedQueue<>();
+                        new Thread(new FutureTask<>(() -> { Thread.sleep(45_000); return items.add("late"); })).start();
+                        Work.await(items);
+                    }
+                }
+                """);
+
+        assertThat(lab.losses()).isEmpty();
+    }
+
+    @Test
+    @Tag("weekly")
     void aTestsRealWaitCountsToo() throws Ungradable {
         TimedLab lab = TimedLab.of(folder, WORK, """
                 import java.util.concurrent.*; import org.junit.jupiter.api.*;

@@ -56,6 +56,7 @@ public final class CheckLimits {
                         endlessLoopGroup,
                         timed && sandboxed ? Long.MAX_VALUE : strict.steps(), // steps before the heap is guarded
                         cpuMillis,
+                        timeout.orElse(0L), // real sleep
                         lab.weights().rows(check.id()).orElse(0), // 0: all rows must pass
                         timed,
                         Math.max(limits.steps(), withoutTimeout(lab).steps()), // for calls outside the timeout

@@ -136,7 +136,7 @@ final class ChecksCompiler {
     private void instrument(Map<String, byte[]> tests) {
         JdkSimulation simulated = SimulatedEffects.of(lab).ofTests();
         tests.replaceAll((type, bytes) ->
-                StandIns.hashesIn(Instrumentation.metered(Instrumentation.untimed(simulated.in(bytes)))));
+                StandIns.identitiesIn(Instrumentation.metered(Instrumentation.untimed(simulated.in(bytes)))));
         if (simulated == JdkSimulation.FILES) {
             JunitFileRedirect.redirectIn(tests);
         }

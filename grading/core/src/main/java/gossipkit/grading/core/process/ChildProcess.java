@@ -81,6 +81,11 @@ public final class ChildProcess implements AutoCloseable {
         watchdog.allow(computing);
     }
 
+    /** Lets one request be idle for that much longer than usual. */
+    public void allowSleep(Duration sleep) {
+        watchdog.allowSleep(sleep);
+    }
+
     public List<ProcessHandle> tree() {
         return ProcessTree.of(process);
     }

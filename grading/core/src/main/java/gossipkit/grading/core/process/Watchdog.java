@@ -31,7 +31,7 @@ final class Watchdog implements AutoCloseable {
     private static final long BUDGET_READING_INTERVAL_NANOS =
             Duration.ofSeconds(1).toNanos();
 
-    /** A process may be idle for this many times its base limit, which {@link #allow} does not change. */
+    /** Apart from {@link #allowSleep}, a process may be idle for this many times its base limit. */
     private static final int IDLE_FACTOR = 2;
 
     /** A request is given up as stalled after this many times its limit in wall-clock time, whatever the cause. */
@@ -45,6 +45,7 @@ final class Watchdog implements AutoCloseable {
     private final AwakeClock clock;
     private volatile long budgetEndNanos;
     private volatile long cpuLimitNanos;
+    private volatile long sleepNanos;
 
     private volatile long requestStart = NO_REQUEST;
     private volatile Verdict verdict = Verdict.PATIENT;
@@ -77,6 +78,10 @@ final class Watchdog implements AutoCloseable {
 
     void allow(Duration computing) {
         cpuLimitNanos = computing.toNanos();
+    }
+
+    void allowSleep(Duration sleep) {
+        sleepNanos = sleep.toNanos();
     }
 
     void exchangeBegins() {
@@ -161,7 +166,7 @@ final class Watchdog implements AutoCloseable {
         if (spent.usedNanos() > cpuLimitNanos) {
             return Verdict.COMPUTED;
         }
-        if (idleNanos - stoppedNanos - now.blindNanos() > IDLE_FACTOR * baseLimitNanos) {
+        if (idleNanos - stoppedNanos - now.blindNanos() > IDLE_FACTOR * baseLimitNanos + sleepNanos) {
             return Verdict.IDLE;
         }
         return elapsed > STALL_FACTOR * Math.max(baseLimitNanos, cpuLimitNanos) ? Verdict.STALLED : Verdict.PATIENT;

@@ -6,6 +6,7 @@ import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.remote.host.StandIns;
+import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
@@ -143,6 +144,7 @@ public final class TestProcess implements AutoCloseable {
         }
         runs++;
         child.allow(limit);
+        child.allowSleep(Duration.ZERO);
         request.clear();
         request.u8(kind);
     }
@@ -232,7 +234,9 @@ public final class TestProcess implements AutoCloseable {
                 listener.accept(progress);
                 if (progress.slowCall().isEmpty()) {
                     child.answered();
-                    allowed = checks.get(progress.index()).limits().computing(limit);
+                    CallLimits limits = checks.get(progress.index()).limits();
+                    allowed = limits.computing(limit);
+                    child.allowSleep(limits.sleep());
                     child.allow(hosts == forLongTurns ? allowed : SHORT_TURN);
                     child.send(request);
                 }

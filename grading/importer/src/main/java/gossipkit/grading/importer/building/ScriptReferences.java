@@ -22,12 +22,18 @@ public final class ScriptReferences {
     private static final Pattern MODULE =
             Pattern.compile("(?:<(?:module|relativePath)>\\s*|['\"]:?)([\\w./:-]+)(?=\\s*[<'\"])");
 
+    /** Matches what precedes the file with a plugin's rules, in a pom or a Gradle script. */
+    private static final Pattern RULES = Pattern.compile(
+            "(?:<(?:config|suppressions|header)Location>\\s*|\\bconfigFile\\b[^'\"\\n]*['\"]\\s*)(" + PATH + ")");
+
     private final Set<String> paths;
+    private final Set<String> rules;
     private final Set<String> modules;
 
     public ScriptReferences(String script, String text) {
         String code = NON_PATH_TEXT.matcher(text).replaceAll(" ");
         paths = resolved(script, PATH.matcher(code).results().map(MatchResult::group));
+        rules = resolved(script, RULES.matcher(code).results().map(match -> match.group(1)));
         boolean hasModules = script.matches("(.*/)?(pom\\.xml|settings\\.gradle(\\.kts)?)");
         modules = resolved(
                 script,
@@ -42,6 +48,11 @@ public final class ScriptReferences {
                 .map(path -> FilenameUtils.normalizeNoEndSeparator(path, true))
                 .filter(path -> path != null && !path.isEmpty())
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether the script tells a plugin to read its rules from that file. */
+    public boolean namesAsRules(String file) {
+        return rules.contains(file);
     }
 
     /** A jar, and the build file of a module, also count if the script mentions only their folder. */

@@ -94,8 +94,11 @@ public final class ProjectContent {
     /** The project of the imported lab in that folder, as a new handout would have it. */
     public static HandoutDraft ofNewHandout(Path lab) throws IOException {
         ProjectContent content = new ProjectContent(new ProjectFolder(lab), lab.resolve("starter"), Optional.empty());
-        return new HandoutDraft(
-                content.files, content.layout.sources(), content.ownBuild(), content.whyPomIsReplaced());
+        SortedMap<String, byte[]> files = new TreeMap<>(content.files);
+        if (content.whyPomIsReplaced().isPresent()) {
+            files.remove("pom.xml");
+        }
+        return new HandoutDraft(files, content.layout.sources(), content.ownBuild(), content.whyPomIsReplaced());
     }
 
     /** The tool of the teacher's build, if learners can use that. Maven comes first in a project that has both. */

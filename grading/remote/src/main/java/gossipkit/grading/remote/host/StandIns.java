@@ -73,7 +73,7 @@ public final class StandIns {
     }
 
     /** Rewrites a test class so that it sees the submission's hash codes and thread id, and a fixed order in its tables. */
-    public static byte[] hashesIn(byte[] classFile) {
+    public static byte[] identitiesIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
         CallRewriter hashes = new CallRewriter(writer, "hash-") {
             @Override

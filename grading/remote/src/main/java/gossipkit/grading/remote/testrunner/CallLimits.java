@@ -17,6 +17,7 @@ public record CallLimits(long steps, long calls, long timeoutMillis, Optional<Gr
      * @param task a key: tests with the same key share what is known about endless loops
      * @param stepsOfFreeHeap a call is stopped if its data is about to fill the heap, but only after this many steps
      * @param cpuMillis the CPU time after which the grader would end the process
+     * @param sleepMillis how long the process may really sleep, which is not taken for a hang
      * @param rows how many rows earn points of their own, or 0 if all must pass
      * @param timed whether a timeout covers the test or a part of it; if so, other tests cannot use up its limits
      * @param untimedSteps the step limit of a call that no timeout covers
@@ -26,6 +27,7 @@ public record CallLimits(long steps, long calls, long timeoutMillis, Optional<Gr
             String task,
             long stepsOfFreeHeap,
             long cpuMillis,
+            long sleepMillis,
             int rows,
             boolean timed,
             long untimedSteps,
@@ -43,6 +45,10 @@ public record CallLimits(long steps, long calls, long timeoutMillis, Optional<Gr
     public Duration computing(Duration least) {
         return Duration.ofMillis(
                 Math.max(least.toMillis(), grading.map(Grading::cpuMillis).orElse(0L)));
+    }
+
+    public Duration sleep() {
+        return Duration.ofMillis(grading.map(Grading::sleepMillis).orElse(0L));
     }
 
     public boolean isTimed() {
@@ -67,6 +73,7 @@ public record CallLimits(long steps, long calls, long timeoutMillis, Optional<Gr
                         old.task,
                         Math.min(old.stepsOfFreeHeap, Limits.STEPS_OF_CALL),
                         old.cpuMillis,
+                        old.sleepMillis,
                         old.rows,
                         old.timed,
                         old.untimedSteps,

@@ -26,9 +26,6 @@ public final class RepeatableJdk {
     /** Each reading moves the clock, so that a loop which waits for it ends. */
     private static final long NANOS_PER_READING = 10_000;
 
-    /** A submission really waits only this long before its timeout, so that it is not taken for a hang. */
-    private static final long REAL_SLEEP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-
     private static final String ALGORITHM = "L64X128MixRandom";
 
     private static SplittableRandom seeds = new SplittableRandom(0);
@@ -155,14 +152,12 @@ public final class RepeatableJdk {
     }
 
     /**
-     * How long a sleep really takes in a test with threads. The test's own sleep must let them work. A submission must
-     * not delay its grading, so it waits only near the end of a timeout: a thread may yet deliver what it polls for, or
-     * interrupt it.
+     * How long a sleep really takes in a test with threads. They may deliver what the sleeper polls for, or interrupt
+     * it. But without a timeout, a submission could delay its grading for ever, so it does not wait.
      */
     private static long realNanos(long nanos) {
         long left = SleepTimeout.nanosLeft();
-        long skipped = SubmissionScope.isRunning() ? Math.max(0, left - REAL_SLEEP_NANOS_MAX) : 0;
-        return Math.max(0, Math.min(nanos, left) - skipped);
+        return left == SleepTimeout.UNLIMITED && SubmissionScope.isRunning() ? 0 : Math.min(nanos, left);
     }
 
     @Replaces("java/time/InstantSource.system")

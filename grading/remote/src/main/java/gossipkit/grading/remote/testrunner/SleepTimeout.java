@@ -24,6 +24,9 @@ final class SleepTimeout {
         PREEMPTIVE_LAMBDA
     }
 
+    /** What {@link #nanosLeft} gives outside of any timeout. */
+    static final long UNLIMITED = Long.MAX_VALUE;
+
     private static final ThreadLocal<SleepTimeout> INNERMOST = new ThreadLocal<>();
 
     private final Kind kind;
@@ -79,7 +82,7 @@ final class SleepTimeout {
 
     /** How long this thread may still sleep before a timeout ends it. */
     static long nanosLeft() {
-        long left = Long.MAX_VALUE;
+        long left = UNLIMITED;
         for (SleepTimeout timeout = INNERMOST.get(); timeout != null; timeout = timeout.outer) {
             left = Math.min(left, timeout.left());
         }

@@ -33,7 +33,7 @@ class TimedScopeTest {
     }
 
     private static boolean isOverdueAfter(long timeoutMillis, int cpuMillis, IntPredicate isInSubmission) {
-        CallLimits.Grading grading = new CallLimits.Grading("task", 0, 0, 0, true, 0, 1);
+        CallLimits.Grading grading = new CallLimits.Grading("task", 0, 0, 0, 0, true, 0, 1);
         TimedScope scope = new TimedScope(timeoutMillis, new CallLimits(0, 0, timeoutMillis, Optional.of(grading)), 0);
         for (int millis = 0; millis <= cpuMillis; millis += PERIOD_MILLIS) {
             scope.sample(TimeUnit.MILLISECONDS.toNanos(millis), isInSubmission.test(millis / PERIOD_MILLIS));
