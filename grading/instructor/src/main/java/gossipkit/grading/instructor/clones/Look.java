@@ -1,0 +1,29 @@
+package gossipkit.grading.instructor.clones;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What {@code collect} saw in a repository. Successive looks that saw the same are stored as one.
+ *
+ * @param first when the first of these fetches began
+ * @param last when the last of them began
+ * @param defaultBranch the branch that the server's HEAD names; it need not exist
+ * @param branches the commit at the tip of each branch, by the branch's name
+ * @param tags the commit of each tag that leads to one, by the tag's name
+ */
+public record Look(
+        Instant first,
+        Instant last,
+        String defaultBranch,
+        SortedMap<String, String> branches,
+        SortedMap<String, String> tags) {
+
+    /** The tip of the default branch. If that does not exist, a repository's only branch stands in for it. */
+    Optional<String> head() {
+        return branches.size() == 1
+                ? Optional.of(branches.firstEntry().getValue())
+                : Optional.ofNullable(branches.get(defaultBranch));
+    }
+}
