@@ -15,10 +15,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Starts an external program. By default it inherits the environment, and its standard error is discarded. */
 public final class Program {
+
+    /** How often {@link #runWhile} asks whether to go on. */
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final ProcessBuilder builder;
 
@@ -47,6 +53,12 @@ public final class Program {
 
     public Program mergingErrors() {
         builder.redirectErrorStream(true);
+        return this;
+    }
+
+    /** Connects its three streams to files, for {@link #runWhile}. */
+    public Program withFiles(Path input, Path output, Path errors) {
+        builder.redirectInput(input.toFile()).redirectOutput(output.toFile()).redirectError(errors.toFile());
         return this;
     }
 
@@ -89,6 +101,46 @@ public final class Program {
             } finally {
                 ProcessTree.kill(process);
             }
+        }
+    }
+
+    /**
+     * Returns the exit code, or kills the program and its descendants as soon as the condition is false.
+     *
+     * @throws StoppedException after Ctrl-C, which kills them too
+     */
+    public OptionalInt runWhile(BooleanSupplier mayGoOn) throws IOException {
+        Process process = start();
+        AtomicBoolean stopped = new AtomicBoolean();
+        try (ShutdownHook _ = killingAtExit(process, stopped)) {
+            while (!process.waitFor(POLL)) {
+                if (!mayGoOn.getAsBoolean()) {
+                    return OptionalInt.empty();
+                }
+            }
+            if (stopped.get()) {
+                throw new StoppedException();
+            }
+            return OptionalInt.of(process.exitValue());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            if (process.isAlive()) {
+                ProcessTree.kill(process);
+            }
+        }
+    }
+
+    private static ShutdownHook killingAtExit(Process process, AtomicBoolean stopped) {
+        try {
+            return new ShutdownHook(() -> {
+                stopped.set(true);
+                ProcessTree.kill(process);
+            });
+        } catch (IllegalStateException _) {
+            // The JVM is ending already.
+            throw new StoppedException();
         }
     }
 
