@@ -9,6 +9,7 @@ import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +48,9 @@ public final class Logins {
     private final Map<String, Learner> owners = new HashMap<>();
     private final Set<Learner> withLogin = new HashSet<>();
 
+    /** Each login as it was first written, by its key. Some hosts tell upper case from lower case. */
+    private final Map<String, String> spellings = new LinkedHashMap<>();
+
     /** What the table calls those who are not on the roster, by their logins. */
     private final Map<String, String> strangers = new HashMap<>();
 
@@ -64,8 +68,7 @@ public final class Logins {
         RowLearnerMatcher names =
                 new RowLearnerMatcher(roster, table, learnerColumns(table, column), name -> Optional.empty());
         table.titles().forEach(title -> names.checkTitle(title, unknown));
-        Function<InputRow, String> loginIn =
-                row -> keyOf(PREFIX.matcher(PersonColumns.id(row, column)).replaceFirst(""));
+        Function<InputRow, String> loginIn = row -> keyOf(withoutPrefix(PersonColumns.id(row, column)));
         List<InputRow> rows = table.rows().stream()
                 .filter(row -> !NormalizedWords.key(loginIn.apply(row)).isEmpty())
                 .filter(row -> names.nameIn(row).isPresent())
@@ -79,7 +82,7 @@ public final class Logins {
                         "is the login of " + Harmless.name(roster.labelOf(owner))
                                 + " in an earlier line: correct one of them");
             }
-            add(loginIn.apply(row), learner);
+            add(withoutPrefix(PersonColumns.id(row, column)), learner);
         }
         rows.stream()
                 .filter(row -> !owners.containsKey(loginIn.apply(row)))
@@ -102,6 +105,19 @@ public final class Logins {
     public void add(String login, Learner owner) {
         owners.put(keyOf(login), owner);
         withLogin.add(owner);
+        spellings.putIfAbsent(keyOf(login), login);
+    }
+
+    /** That learner's logins, as they were written. */
+    public List<String> of(Learner learner) {
+        return spellings.entrySet().stream()
+                .filter(login -> owners.get(login.getKey()).equals(learner))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    static String withoutPrefix(String cell) {
+        return PREFIX.matcher(cell).replaceFirst("");
     }
 
     boolean isEmpty() {
