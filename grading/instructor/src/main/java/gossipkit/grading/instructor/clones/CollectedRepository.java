@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.clones;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,4 +25,29 @@ public record CollectedRepository(
      * @param login the login on the git host after which the repository is named
      */
     public record Owner(String name, List<String> ids, Optional<String> login) {}
+
+    /** After a fetch from that URL. If the clock was set back, the look gets the time of the one before it. */
+    public CollectedRepository withLook(String from, Look look) {
+        List<Look> all = new ArrayList<>(looks);
+        Instant time = notBeforeLastLook(look.first());
+        Instant first = !all.isEmpty() && all.getLast().sawSameAs(look)
+                ? all.removeLast().first()
+                : time;
+        all.add(look.during(first, time));
+        return new CollectedRepository(from, owners, team, all, Optional.empty());
+    }
+
+    public CollectedRepository withFailure(Instant began) {
+        return new CollectedRepository(url, owners, team, looks, Optional.of(notBeforeLastLook(began)));
+    }
+
+    public CollectedRepository withOwners(List<Owner> newOwners, Optional<String> newTeam) {
+        return new CollectedRepository(url, newOwners, newTeam, looks, failure);
+    }
+
+    private Instant notBeforeLastLook(Instant time) {
+        return looks.isEmpty() || time.isAfter(looks.getLast().last())
+                ? time
+                : looks.getLast().last();
+    }
 }

@@ -3,13 +3,15 @@ package gossipkit.grading.instructor.clones;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * What {@code collect} saw in a repository. Successive looks that saw the same are stored as one.
  *
  * @param first when the first of these fetches began
  * @param last when the last of them began
- * @param defaultBranch the branch that the server's HEAD names; it need not exist
+ * @param defaultBranch the branch that the server's HEAD names; it need not exist, and is empty if the server
+ *     does not tell
  * @param branches the commit at the tip of each branch, by the branch's name
  * @param tags the commit of each tag that leads to one, by the tag's name
  */
@@ -21,9 +23,23 @@ public record Look(
         SortedMap<String, String> tags) {
 
     /** The tip of the default branch. If that does not exist, a repository's only branch stands in for it. */
-    Optional<String> head() {
+    public Optional<String> head() {
         return branches.size() == 1
                 ? Optional.of(branches.firstEntry().getValue())
                 : Optional.ofNullable(branches.get(defaultBranch));
+    }
+
+    /** The commits of all branches and tags. */
+    public Stream<String> tips() {
+        return Stream.concat(branches.values().stream(), tags.values().stream()).distinct();
+    }
+
+    /** Whether both differ only in their times. */
+    public boolean sawSameAs(Look other) {
+        return during(other.first, other.last).equals(other);
+    }
+
+    Look during(Instant from, Instant to) {
+        return new Look(from, to, defaultBranch, branches, tags);
     }
 }
