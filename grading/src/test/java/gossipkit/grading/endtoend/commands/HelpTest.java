@@ -34,7 +34,8 @@ class HelpTest {
 
             assertThat(examples).as(command.getCommandName()).isNotEmpty();
             for (String example : examples) {
-                assertThat(example).doesNotContain("{");
+                // The user types the placeholders of collect.
+                assertThat(example).doesNotContainPattern("\\{(?!login}|team})");
                 assertThat(kit.parseArgs(example.split(" ")).asCommandLineList())
                         .contains(command);
             }
