@@ -15,5 +15,11 @@ final class Sizes {
     /** The submissions of a batch of tests. */
     static final int TEST_SUBMISSIONS = Integer.getInteger("bench.testSubmissions", 20);
 
+    /** The repositories that {@code collect} and a loop of {@code git clone} fetch. */
+    static final int REPOSITORIES = Integer.getInteger("bench.repositories", 120);
+
+    /** The repositories of a large cohort, which only {@code collect} fetches. */
+    static final int MANY_REPOSITORIES = Integer.getInteger("bench.manyRepositories", 1_200);
+
     private Sizes() {}
 }
