@@ -108,6 +108,7 @@ class OutputsTest {
                 "mutants --out OUT/mutants",
                 "viva solution:rumour --out OUT/viva",
                 "hidden-seed --out OUT/seed.txt",
+                "collect OUT/clones --roster roster.csv --from server/{login}",
                 "batch OUT/../in --lab versions --out OUT/grades"
             })
     void nothingPrivateIsWrittenIntoAHandout(String command) throws Exception {

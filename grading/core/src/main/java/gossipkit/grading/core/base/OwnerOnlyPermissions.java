@@ -18,7 +18,7 @@ public final class OwnerOnlyPermissions {
         return of("rw-------");
     }
 
-    static FileAttribute<?>[] folder() {
+    public static FileAttribute<?>[] folder() {
         return of("rwx------");
     }
 

@@ -67,6 +67,7 @@ public final class Collector {
         }
         // Not OutputFolder, whose errors advise an option that this command lacks.
         if (!Files.isDirectory(root)) {
+            Files.createDirectories(root.toAbsolutePath().getParent());
             Files.createDirectories(root, OwnerOnlyPermissions.folder());
         }
         Path records = Files.createDirectories(root.resolve(CollectedFolder.RECORDS));
