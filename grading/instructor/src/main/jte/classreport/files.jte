@@ -1,5 +1,5 @@
 @import gossipkit.grading.instructor.cohort.CohortPhrases
-@import gossipkit.grading.gradebook.MarkSheet.Upload
+@import gossipkit.grading.gradebook.export.MarkSheet.Upload
 
 @param Upload upload
 @param boolean ofCode

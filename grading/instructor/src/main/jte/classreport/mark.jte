@@ -1,5 +1,5 @@
 @import gossipkit.grading.core.result.Points
-@import gossipkit.grading.gradebook.MarkSheet
+@import gossipkit.grading.gradebook.export.MarkSheet
 
 @param MarkSheet marks
 @param String submission

@@ -1,4 +1,4 @@
-@import gossipkit.grading.gradebook.MarkSheet
+@import gossipkit.grading.gradebook.export.MarkSheet
 @import gossipkit.grading.instructor.cohort.Spread
 
 @param MarkSheet marks

@@ -1,4 +1,4 @@
-@import gossipkit.grading.gradebook.MarkSheet
+@import gossipkit.grading.gradebook.export.MarkSheet
 @import java.util.Map
 
 @param MarkSheet marks
@@ -12,14 +12,14 @@
 @if(marks.notices().isEmpty())
 <p>There are no notices.</p>
 @else
-<p class="soft">Read these notices before you use the marks. To set a mark yourself, enter <code>name</code>, <code>mark</code> and <code>reason</code> in the table of <code>--adjust</code>, and run the batch again.</p>
+<p class="soft">Read these notices before you use the marks. Enter your decisions in the table of <code>--adjust</code>, and run the batch again. The rules are in <code>RULES.md</code> of the kit's manual.</p>
 @endif
 @for(var group : marks.noticesByKind().entrySet())
 @template.piece.fold(id = "notices-" + group.getKey().name(), open = few, summary = @`<h3>${group.getKey().title()} (${group.getValue().size()})</h3>`, content = @`
 <dl class="entries notices" data-kind="${group.getKey().name()}">
 @for(var one : group.getValue())
 !{var linked = one.submissions().stream().filter(links::containsKey).toList();}
-<div><dt class="quoted">@template.classreport.name(name = one.whoText(), link = linked.size() == 1 ? links.get(linked.get(0)) : null)@if(linked.size() > 1)@for(var name : linked)<p class="file"><a href="${links.get(name)}">${name}</a></p>@endfor@endif</dt><dd class="quoted">${one.notice().text()}@if(!one.notice().remedy().isEmpty()): <em>${one.notice().remedy()}</em>@endif</dd><dd class="marks number">
+<div><dt class="quoted">@template.classreport.name(name = one.whoText(), link = linked.size() == 1 ? links.get(linked.get(0)) : null)@if(linked.size() > 1)@for(var name : linked)<p class="file"><a href="${links.get(name)}">${name}</a></p>@endfor@endif</dt><dd class="quoted">${one.notice().text()}@if(!one.notice().remedy().isEmpty()): <em>${one.notice().remedy()}</em>@endif <span class="soft">(${one.notice().rule().citation()})</span></dd><dd class="marks number">
 @if(one.mark().isPresent())
 <p><span class="soft">mark given</span> ${one.markText()}</p>
 @endif

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.export.MarkExport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ class GradebookTest {
                 .contains(
                         "wei li.zip: fits 2 learners",
                         "Nobody_99: fits nobody",
-                        "has several submissions, keep one: 11.java, zoe.zip",
+                        "has several submissions: 11.java, zoe.zip",
                         "Wei Li (13): no submission is clearly theirs: see wei li.zip")
                 .contains("""
                 3 learners: 0 passed, 0 not passed, 3 without a mark; 2 submissions fit nobody
@@ -75,7 +76,7 @@ class GradebookTest {
         TestCourse course = course(CANVAS.replace("EX", "")).handIn("ada").adjust("grace,0,no excuse");
 
         assertThat(course.imported()).endsWith("\"Hopper, Grace\",22,grace,A,0.00");
-        assertThat(course.book().problems()).isEmpty();
+        assertThat(course.book().export().problems()).isEmpty();
         assertThat(course.summary()).contains("1 is 0; 1 is from --adjust, without a submission");
     }
 
@@ -103,17 +104,19 @@ class GradebookTest {
         book.withhold("3071.7z", "it cannot be opened");
         book.withhold("work.rar", "it is damaged");
 
-        assertThat(book.summary(folder))
+        assertThat(book.export().summary(folder))
                 .contains("no mark for Emmy Noether: it cannot be opened", "0 marks written")
                 .containsPattern("work.rar: fits nobody.*; also it is damaged");
     }
 
     @Test
     void eachMemberOfATeamHasTheirOwnAdjustments() throws IOException {
-        TestCourse course = course(TEAMS).handIn("owls.zip", "larks.zip").late("Team,Days late\nOwls,1\n");
-        assertThat(course.account("owls.zip")).contains("1 day late: -10.0");
+        String late = "Team,Days late\nOwls,1\n";
+        assertThat(course(TEAMS).handIn("owls.zip").late(late).account("owls.zip"))
+                .contains("1 day late: -10.0");
 
-        course.adjust("Kurt,-20,was absent");
+        TestCourse course =
+                course(TEAMS).handIn("owls.zip", "larks.zip").late(late).adjust("Kurt,-20,was absent");
 
         assertThat(course.imported()).endsWith("Emmy,Owls,77.5", "Kurt,Owls,57.5", "Max,Larks,87.5");
         assertThat(course.account("owls.zip")).singleElement().asString().contains("marked individually");
@@ -182,7 +185,7 @@ class GradebookTest {
                 .hasSizeLessThan(25)
                 .contains("... and 489 more: see final.csv")
                 .anyMatch(line -> line.contains("learner499: has several submissions"));
-        assertThat(course.graded().resolve(Gradebook.MARKS)).content().hasLineCount(501);
+        assertThat(course.graded().resolve(MarkExport.MARKS)).content().hasLineCount(501);
     }
 
     @Test

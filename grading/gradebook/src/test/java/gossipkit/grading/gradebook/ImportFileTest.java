@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.export.MarkExport;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ class ImportFileTest {
                         "Student,ID,SIS Login ID,Section,Lab 2: SWIM (8)",
                         "Points Possible,,,,50.00",
                         "\"Byron, Ada\",21,ada,A,43.75");
-        assertThat(course.graded().resolve(Gradebook.MARKS))
+        assertThat(course.graded().resolve(MarkExport.MARKS))
                 .content()
                 .contains("\"Hopper, Grace\",,,,,\"handed in nothing; the roster keeps EX");
         assertThat(course.summary()).contains("1 mark written to column \"Lab 2: SWIM (8)\", out of 50");
@@ -175,7 +176,7 @@ class ImportFileTest {
     @ValueSource(strings = {MOODLE, CANVAS})
     void anEarlierWholeRosterIsRemovedWhereItsUploadWouldDoHarm(String roster) throws IOException {
         TestCourse course = course(roster).handIn("zoe", "ada");
-        Path earlier = Files.writeString(course.graded().resolve(Gradebook.IMPORT), roster);
+        Path earlier = Files.writeString(course.graded().resolve(MarkExport.IMPORT), roster);
 
         course.graded();
 

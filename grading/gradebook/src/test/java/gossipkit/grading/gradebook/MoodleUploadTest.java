@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.gradebook.decision.Decider;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.PlatformDate;
 import gossipkit.grading.gradebook.platform.SubmissionStatus;
@@ -16,7 +18,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -135,14 +136,14 @@ class MoodleUploadTest {
         String late = "Submitted for grading - 1 day 2 hours late -  - ";
         TestCourse asked = emmy(late, "", "Yes", "").handIn(EMMY);
         TestCourse excused = emmy(late, "", "Yes", "").handIn(EMMY).late("Emmy Noether,0");
-        List.of(asked, excused).forEach(course -> course.book().handIns().countLateDays(Optional.empty()));
+        List.of(asked, excused).forEach(TestCourse::lateFromRoster);
 
         assertThat(emmy(late, "", "Yes", "").handIn(EMMY).summary())
                 .contains("check Emmy Noether: 1 day 2 hours late, which costs nothing without --late-from-roster");
         assertThat(uploaded(asked).get(0)).contains(",13.50,", "2 days late: -20.0");
         assertThat(uploaded(excused).get(0)).contains(",17.50,");
         assertThatThrownBy(() ->
-                        course(TestCourse.PLAIN).handIn("307").book().handIns().countLateDays(Optional.empty()))
+                        course(TestCourse.PLAIN).handIn("307").lateFromRoster().book())
                 .isInstanceOf(UsageError.class);
     }
 
@@ -152,7 +153,7 @@ class MoodleUploadTest {
         TestCourse course = emmy(status, "", "Yes", "").handIn(EMMY);
 
         assertThat(course.summary()).containsPattern("check Emmy Noether: .*" + notice);
-        assertThat(course.graded().resolve(Gradebook.MARKS)).content().contains(notice);
+        assertThat(course.graded().resolve(MarkExport.MARKS)).content().contains(notice);
     }
 
     @Test
@@ -174,7 +175,7 @@ class MoodleUploadTest {
                         .handIn(EMMY, "Max Born_9_assignsubmission_onlinetext")
                         .summary())
                 .contains("Kurt Godel: the attempt was reopened", "Max Born: handed in only online text")
-                .doesNotContain(Gradebook.NOTHING);
+                .doesNotContain(Decider.NOTHING);
     }
 
     @ParameterizedTest
@@ -254,7 +255,7 @@ class MoodleUploadTest {
         }
         assertThat(course.summary())
                 .contains("2 marks written", "(1 report)", "Default group", "Reveal student identities");
-        course(TestCourse.PLAIN).handIn("307").book().write(new OutputFolder(out));
+        course(TestCourse.PLAIN).handIn("307").book().export().write(new OutputFolder(out));
         assertThat(out.resolve("moodle"))
                 .as("after a batch with another roster")
                 .isEmptyDirectory();

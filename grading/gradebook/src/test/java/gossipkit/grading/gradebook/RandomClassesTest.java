@@ -10,12 +10,18 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.RandomClass.Naming;
 import gossipkit.grading.gradebook.RandomClass.Person;
 import gossipkit.grading.gradebook.RandomClass.Work;
-import gossipkit.grading.gradebook.handin.SubmissionDownload;
-import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.ImportFile;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.platform.DownloadName;
 import gossipkit.grading.gradebook.platform.MoodleNaming;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
+import gossipkit.grading.gradebook.reading.Adjustments;
+import gossipkit.grading.gradebook.reading.Origins;
+import gossipkit.grading.gradebook.reading.Schemes;
+import gossipkit.grading.gradebook.reading.SubmissionAuthors;
+import gossipkit.grading.gradebook.reading.SubmissionDownload;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
 import gossipkit.grading.report.marking.MarkingScheme;
@@ -67,7 +73,7 @@ class RandomClassesTest {
         try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
             Gradebook book = marked(course, random, temporary.path());
             List<CSVRecord> imported = rows(TestCourse.uploadIn(temporary.path().resolve("out")));
-            List<CSVRecord> listed = rows(temporary.path().resolve("out").resolve(Gradebook.MARKS));
+            List<CSVRecord> listed = rows(temporary.path().resolve("out").resolve(MarkExport.MARKS));
             int absent = 0;
             for (int row = 0; row < course.people().size(); row++) {
                 String mark = markOf(course.people().get(row), imported);
@@ -79,8 +85,8 @@ class RandomClassesTest {
                 }
             }
             int strangers = listed.size() - 1 - course.people().size();
-            assertThat(book.problems()).hasSize(absent + strangers);
-            assertThat(book.summary(temporary.path()))
+            assertThat(book.export().problems()).hasSize(absent + strangers);
+            assertThat(book.export().summary(temporary.path()))
                     .contains("\n" + (course.people().size() - absent) + " mark", ", " + absent + " without a mark");
         }
         // A gradebook that gave no marks at all would never give a wrong one.
@@ -154,14 +160,14 @@ class RandomClassesTest {
         Roster roster = Roster.of(table);
         List<Submission> all =
                 SubmissionDownload.in(folder.resolve("in"), Optional.of(roster)).submissions();
-        Gradebook book = gradebook(roster, table, all, folder);
+        Gradebook book = gradebook(roster, table, Optional.empty(), all, folder);
         for (Submission submission : all) {
             String work = Files.readString(submission.path());
             book.enter(submission.name(), MarkingScheme.Work.CODE, marks.get(Integer.valueOf(work)));
             OutputFolder.writeFile(out.resolve("reports/" + submission.folder() + "/report.html"), work);
         }
-        book.write(new OutputFolder(out));
-        String steps = book.summary(out);
+        book.export().write(new OutputFolder(out));
+        String steps = book.export().summary(out);
         moodle.uploadWorksheet(out.resolve("moodle/marks.csv"), steps.contains("modified more recently"));
         if (steps.contains("feedback.zip")) {
             moodle.uploadFeedback(out.resolve("moodle/feedback.zip"));
@@ -237,14 +243,13 @@ class RandomClassesTest {
         }
         List<Submission> all =
                 SubmissionDownload.in(handedIn, Optional.of(roster)).submissions();
-        Gradebook book = gradebook(roster, table, all, folder);
-        book.adjustments()
-                .addLateDays(table(folder, tables.late(), Adjustments.LATE), new UnknownNamePolicy(Assertions::fail));
+        Gradebook book =
+                gradebook(roster, table, Optional.of(table(folder, tables.late(), Adjustments.LATE)), all, folder);
         for (Submission submission : all) {
             Points score = scoreOf(submission);
             book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
         }
-        book.write(new OutputFolder(folder.resolve("out")));
+        book.export().write(new OutputFolder(folder.resolve("out")));
         return book;
     }
 
@@ -266,18 +271,21 @@ class RandomClassesTest {
         }
     }
 
-    private static Gradebook gradebook(Roster roster, Table table, List<Submission> all, Path folder) {
+    private static Gradebook gradebook(
+            Roster roster, Table table, Optional<Table> late, List<Submission> all, Path folder) {
         ExportRecord exported = ExportRecord.read(folder.resolve("out"));
+        SubmissionDownload download = SubmissionDownload.in(folder.resolve("in"), Optional.of(roster));
+        SubmissionAuthors owners = new SubmissionAuthors(roster, all, download, Origins.UNKNOWN);
+        Adjustments entries = new Adjustments(owners);
+        late.ifPresent(days -> entries.addLateDays(days, new UnknownNamePolicy(Assertions::fail)));
+        MarkingScheme scheme = new MarkingScheme(
+                MarkingScheme.Work.CODE,
+                70,
+                Map.of(),
+                LatePolicy.DEFAULT.withPointsPerDay(BigDecimal.ONE),
+                Optional.empty());
         return new Gradebook(
-                roster,
-                Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
-                all,
-                SubmissionDownload.in(folder.resolve("in"), Optional.of(roster)),
-                new MarkingScheme(
-                        MarkingScheme.Work.CODE,
-                        70,
-                        Map.of(),
-                        LatePolicy.DEFAULT.withPointsPerDay(BigDecimal.ONE),
-                        Optional.empty()));
+                Schemes.ledger(owners, entries, scheme, false),
+                Optional.of(new ImportFile(table, "swim", "swim", exported, false)));
     }
 }

@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.handin.SubmissionDownload;
-import gossipkit.grading.gradebook.marking.Adjustments;
-import gossipkit.grading.gradebook.marking.Schemes;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.ImportFile;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.ledger.LearnerFacts;
+import gossipkit.grading.gradebook.ledger.Ledger;
+import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.LearningPlatform;
 import gossipkit.grading.gradebook.platform.Logins;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
+import gossipkit.grading.gradebook.reading.Adjustments;
+import gossipkit.grading.gradebook.reading.Origins;
+import gossipkit.grading.gradebook.reading.Schemes;
+import gossipkit.grading.gradebook.reading.SubmissionAuthors;
+import gossipkit.grading.gradebook.reading.SubmissionDownload;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
 import gossipkit.grading.report.marking.MarkingScheme;
@@ -60,6 +68,11 @@ public final class TestCourse {
     private String remark = "a <remark>";
     private boolean overwrite;
     private SubmissionDownload download;
+    private ImportFile importFile;
+    private SubmissionAuthors owners;
+    private Adjustments adjustments;
+    private boolean lateFromRoster;
+    private final List<Notice> noticesOfFirst = new ArrayList<>();
     private Gradebook book;
 
     public TestCourse(Path parent, String roster) throws IOException {
@@ -98,7 +111,7 @@ public final class TestCourse {
     /** What the report on that submission says of the final mark. */
     List<String> account(String submission) {
         graded();
-        return book.accountOf(submission).paragraphs();
+        return book().accountOf(submission).paragraphs();
     }
 
     TestCourse overwriting() {
@@ -124,18 +137,14 @@ public final class TestCourse {
             Files.createFile(path);
         }
         download = SubmissionDownload.in(handedIn, Optional.of(roster));
-        ExportRecord exported = ExportRecord.read(folder.resolve("out"));
-        book = new Gradebook(
-                roster,
-                Optional.of(new ImportFile(table, column, "swim", exported, overwrite)),
-                download.submissions(),
-                download,
-                Schemes.plain(MarkingScheme.Work.CODE));
+        importFile = new ImportFile(table, column, "swim", ExportRecord.read(folder.resolve("out")), overwrite);
+        owners = new SubmissionAuthors(roster, download.submissions(), download, Origins.UNKNOWN);
+        adjustments = new Adjustments(owners);
         return this;
     }
 
     void requireSameAssignment() {
-        roster.requireSameAssignment("sheet.csv", download.submissions(), book::authorsOf);
+        roster.requireSameAssignment("sheet.csv", download.submissions(), book().ledger()::ownersOf);
     }
 
     /** Where the reports of the first submission belong. */
@@ -144,27 +153,52 @@ public final class TestCourse {
     }
 
     public TestCourse late(String text) {
-        book.adjustments().addLateDays(table(text, Adjustments.LATE), new UnknownNamePolicy(warnings::add));
+        adjustments.addLateDays(table(text, Adjustments.LATE), new UnknownNamePolicy(warnings::add));
         return this;
     }
 
     public TestCourse adjust(String text) {
-        book.adjustments()
-                .add(
-                        table(text, Adjustments.layout(CourseTerms.NONE)),
-                        CourseTerms.NONE,
-                        List.of(),
-                        new UnknownNamePolicy(warnings::add));
+        adjustments.add(
+                table(text, Adjustments.layout(CourseTerms.NONE)),
+                CourseTerms.NONE,
+                List.of(),
+                new UnknownNamePolicy(warnings::add));
         return this;
     }
 
+    TestCourse lateFromRoster() {
+        lateFromRoster = true;
+        return this;
+    }
+
+    /** The reading has found that about the first learner. */
+    public TestCourse noticed(Notice notice) {
+        noticesOfFirst.add(notice);
+        return this;
+    }
+
+    /** The first call closes the ledger, so all tables must come before it. */
     public Gradebook book() {
+        if (book == null) {
+            Ledger ledger = Schemes.ledger(owners, adjustments, Schemes.plain(MarkingScheme.Work.CODE), lateFromRoster);
+            ledger.learners()
+                    .compute(
+                            roster.learners().getFirst(),
+                            (_, facts) -> new LearnerFacts(
+                                    facts.author(),
+                                    facts.sources(),
+                                    facts.absence(),
+                                    facts.wroteIn(),
+                                    Stream.concat(facts.notices().stream(), noticesOfFirst.stream())
+                                            .toList()));
+            book = new Gradebook(ledger, Optional.of(importFile));
+        }
         return book;
     }
 
     /** The rows of the authors of the first submission, counted from 0. */
     public List<Integer> authors() {
-        return book.authorsOf(download.submissions().get(0).name()).stream()
+        return book().ledger().ownersOf(download.submissions().get(0).name()).stream()
                 .map(Learner::row)
                 .toList();
     }
@@ -175,7 +209,7 @@ public final class TestCourse {
     }
 
     static Path uploadIn(Path out) {
-        List<Path> files = Stream.of(Gradebook.IMPORT, "moodle/marks.csv", "canvas/marks.csv")
+        List<Path> files = Stream.of(MarkExport.IMPORT, "moodle/marks.csv", "canvas/marks.csv")
                 .map(out::resolve)
                 .filter(Files::exists)
                 .toList();
@@ -184,14 +218,15 @@ public final class TestCourse {
     }
 
     public String summary() {
-        return book.summary(graded());
+        Path out = graded();
+        return book().export().summary(out);
     }
 
     /** The folder with the results. */
     public Path graded() {
         download.submissions()
-                .forEach(one -> book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(new Points(875), remark)));
-        book.write(new OutputFolder(folder.resolve("out")));
+                .forEach(one -> book().enter(one.name(), MarkingScheme.Work.CODE, Score.of(new Points(875), remark)));
+        book().export().write(new OutputFolder(folder.resolve("out")));
         return folder.resolve("out");
     }
 

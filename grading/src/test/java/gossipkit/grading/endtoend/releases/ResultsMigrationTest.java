@@ -11,9 +11,9 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
-import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkRecord;
-import gossipkit.grading.gradebook.UploadRecord;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.export.MarkRecord;
+import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
@@ -111,9 +111,9 @@ class ResultsMigrationTest {
         assertThat(UploadRecord.UPLOADS).filteredOn(before::containsKey).allMatch(new UploadRecord(out)::has);
         if (before.containsKey(ResultsFormat.FILE)) {
             assertThat(migrated).as("a folder of today's format").isEqualTo(before);
-        } else if (before.containsKey(Gradebook.IMPORT)) {
+        } else if (before.containsKey(MarkExport.IMPORT)) {
             Schemas.assertValid(out.resolve("exports.json"));
-            assertThat(migrated).containsEntry("terms/earlier-gradebook.csv", before.get(Gradebook.IMPORT));
+            assertThat(migrated).containsEntry("terms/earlier-gradebook.csv", before.get(MarkExport.IMPORT));
         }
     }
 

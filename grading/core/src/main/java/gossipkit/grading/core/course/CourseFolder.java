@@ -1,7 +1,9 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +23,9 @@ public record CourseFolder(Path root) {
 
     /** The mutation scores that {@code report --max-drop} compares with. */
     public static final String BASELINE = "mutation-baseline.json";
+
+    /** Lists the folders of the handouts' repositories, one in a line. A relative path starts at the course. */
+    public static final String HANDOUTS = ".handouts";
 
     /** The prefix for the class of a hidden check whose name an imported lab already uses. */
     public static final String NAMESAKE = "Hidden_";
@@ -73,6 +78,36 @@ public record CourseFolder(Path root) {
     /** The hashes of each starter of that lab that has been handed out. */
     public Path handedOutStarters(String lab) {
         return root.resolve(".starters").resolve(lab + ".txt");
+    }
+
+    public List<Path> handouts() {
+        return handoutLines().stream()
+                .map(line -> root.resolve(line).normalize())
+                .toList();
+    }
+
+    /** Notes a handout's folder: by a relative path if possible, so that it can move together with the course. */
+    public void addHandout(Path folder) {
+        Path from = root.toAbsolutePath().normalize();
+        Path to = folder.toAbsolutePath().normalize();
+        List<String> lines = new ArrayList<>(handoutLines());
+        if (lines.stream().noneMatch(line -> from.resolve(line).normalize().equals(to))) {
+            // A folder that is gone was a trial, or has moved here.
+            lines.removeIf(line -> Files.notExists(from.resolve(line)));
+            lines.add(PathOrder.withSlashes(from.getRoot().equals(to.getRoot()) ? from.relativize(to) : to));
+            OutputFolder.writeFile(root.resolve(HANDOUTS), String.join("\n", lines) + "\n");
+        }
+    }
+
+    private List<String> handoutLines() {
+        Path file = root.resolve(HANDOUTS);
+        return Files.exists(file)
+                ? TextFile.read(file)
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .toList()
+                : List.of();
     }
 
     /** Whether the lab's sources lie in Java packages that have its name. An imported project keeps its own. */

@@ -2,7 +2,9 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.Durations;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +72,24 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
         return delay.compareTo(grace) <= 0 ? 0 : delay.minusNanos(1).toDays() + 1;
     }
 
+    /** The late days of a hand-in. The whole last minute is on time. */
+    public long daysBetween(LocalDateTime lastMinute, LocalDateTime handIn) {
+        return daysOf(Duration.between(lastMinute, handIn.truncatedTo(ChronoUnit.MINUTES)));
+    }
+
     /** Whether so many late days leave nothing of full marks. */
     public boolean costsEverything(long days) {
-        return perDay.multiply(BigDecimal.valueOf(days)).intValue() >= 100;
+        return days > lastDayWithPoints();
+    }
+
+    /** The last late day that leaves something of full marks; {@link Long#MAX_VALUE} if each does. */
+    public long lastDayWithPoints() {
+        return perDay.signum() == 0
+                ? Long.MAX_VALUE
+                : BigDecimal.valueOf(100)
+                                .divide(perDay, 0, RoundingMode.CEILING)
+                                .longValue()
+                        - 1;
     }
 
     /** Whether a mark depends on the number of late days. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,6 +27,17 @@ public final class GradedCodeHasher {
     private final StarterCode starter;
     private final List<Submission.Reader<SubjectSources>> searches = new ArrayList<>();
     private final Map<ByteBuffer, SourceOutline> outlines = new HashMap<>();
+
+    /** @param isBegun false if all graded files are missing, or are the untouched starter */
+    public record Summary(String hash, boolean isBegun, boolean isReference) {
+
+        /** Nobody knows what is in such a version, so it may be work. */
+        public static final Summary UNREADABLE = new Summary(NONE, true, false);
+
+        private Summary and(Summary more) {
+            return new Summary(hash + more.hash, isBegun || more.isBegun, isReference || more.isReference);
+        }
+    }
 
     /** The hash covers the lab's classes, the learner's own tests, or both. */
     public GradedCodeHasher(Lab lab, StarterCode starter, boolean classes, boolean tests) {
@@ -63,20 +75,26 @@ public final class GradedCodeHasher {
         }
     }
 
-    /** False if all graded files are missing, or are the untouched starter. */
-    public boolean isBegun(String name, SourceTree version) throws IOException {
+    /** Searches that version only once. */
+    public Summary summaryOf(String name, SourceTree version, Predicate<SubjectSources> isReference)
+            throws IOException {
+        SubmissionInventory inventory;
+        try {
+            inventory = inventoryOf(name, version);
+        } catch (Ungradable reportedIfItIsGraded) {
+            return Summary.UNREADABLE;
+        }
+        Summary all = new Summary(NONE, false, false);
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                if (!starter.matches(search.read(inventoryOf(name, version)))) {
-                    return true;
-                }
+                SubjectSources sources = search.read(inventory);
+                all = all.and(
+                        new Summary(sources.base().codeHash(), !starter.matches(sources), isReference.test(sources)));
             } catch (Ungradable why) {
-                if (why.verdict() != Verdict.NOT_FOUND) {
-                    return true;
-                }
+                all = all.and(new Summary(NONE, why.verdict() != Verdict.NOT_FOUND, false));
             }
         }
-        return false;
+        return all;
     }
 
     private SubmissionInventory inventoryOf(String name, SourceTree version) throws IOException, Ungradable {

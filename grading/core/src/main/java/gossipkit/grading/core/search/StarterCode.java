@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +48,11 @@ public record StarterCode(List<String> hashes) {
                 .distinct()
                 .sorted()
                 .toList());
+    }
+
+    /** Recognises a copy of other sources, such as the reference, in the same way. */
+    public static Predicate<SubjectSources> copyOf(Path folder) {
+        return new StarterCode(sourcesIn(folder).stream().map(StarterCode::hash).toList())::matches;
     }
 
     /** Learners keep the starter that they got, so the course must still know it after the instructor edits it. */

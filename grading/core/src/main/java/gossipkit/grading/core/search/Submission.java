@@ -58,6 +58,11 @@ public record Submission(
         return new Submission(name, learnerId, folder, uploads, Optional.of(files), Optional.empty());
     }
 
+    /** This submission, with the files of that one. */
+    public Submission withFilesOf(Submission other) {
+        return new Submission(name, learnerId, folder, other.uploads, other.snapshot, other.defect);
+    }
+
     /** The same files under another name. */
     public Submission named(String another) {
         return new Submission(another, learnerId, folder, uploads, snapshot, defect);

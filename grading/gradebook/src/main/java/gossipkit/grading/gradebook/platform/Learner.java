@@ -92,6 +92,18 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
                 .replaceAll(""));
     }
 
+    /** Whether the text has a login of this learner, but no student number, address or full name. */
+    public boolean isNamedOnlyByLoginIn(String text) {
+        List<String> words = NormalizedWords.of(text);
+        List<String> found = idsAndLogins()
+                .filter(other -> words.containsAll(NormalizedWords.of(other)))
+                .toList();
+        boolean hasFullName = named && words.containsAll(nameWords());
+        boolean hasMore = words.contains(id)
+                || found.stream().anyMatch(other -> other.contains("@") || NamePartMatcher.isIdLike(other));
+        return !found.isEmpty() && !hasFullName && !hasMore;
+    }
+
     /** The name, with the platform's number: two learners may have the same name. */
     @Override
     public String toString() {

@@ -120,16 +120,20 @@ public final class Logins {
         return PREFIX.matcher(cell).replaceFirst("");
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return owners.isEmpty() && strangers.isEmpty();
     }
 
-    boolean has(String login) {
+    public boolean has(String login) {
         return owners.containsKey(keyOf(login)) || strangers.containsKey(keyOf(login));
     }
 
+    Optional<Learner> learnerWith(String login) {
+        return Optional.ofNullable(owners.get(keyOf(login)));
+    }
+
     /** Who has that login, which must be known. It is unclear if it also names a team, or a learner without a login. */
-    NameMatch ownerOf(String login) {
+    public NameMatch ownerOf(String login) {
         Learner owner = owners.get(keyOf(login));
         if (owner == null) {
             return NameMatch.unclear(

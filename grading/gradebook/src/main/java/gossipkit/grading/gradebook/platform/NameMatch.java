@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public record NameMatch(List<Learner> learners, Optional<String> doubt) {
 
-    static NameMatch sure(List<Learner> learners) {
+    public static NameMatch sure(List<Learner> learners) {
         return new NameMatch(learners, Optional.empty());
     }
 

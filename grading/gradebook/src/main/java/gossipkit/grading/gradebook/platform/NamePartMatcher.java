@@ -4,23 +4,21 @@ import gossipkit.grading.gradebook.table.NormalizedWords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Finds the learner or team that a submission's name refers to, when the name also has other text. It splits the name
  * into parts at punctuation, and looks for an id, login, e-mail address or full name among them. A "hit" is a run of
- * parts that matches a learner. A "shared" part, such as the course's name, occurs in most submissions' names.
+ * parts that matches a learner. A "shared" part, such as the course's name, is in the {@link NamePattern}.
  */
 public final class NamePartMatcher {
 
@@ -33,7 +31,6 @@ public final class NamePartMatcher {
     private static final Pattern TOO_SHORT = Pattern.compile("\\p{ASCII}|\\d.|.\\d");
 
     private static final int PARTS_PER_HIT_MAX = 10;
-    private static final int SHARING_NAMES_MIN = 3;
 
     private final Roster roster;
     private final String name;
@@ -44,7 +41,7 @@ public final class NamePartMatcher {
     /** The learners of each hit. Only the longest hit counts: "ann-lee" does not match "ann". */
     private final Map<String, List<Learner>> hits = new LinkedHashMap<>();
 
-    /** The parts that match no learner, and are not {@link #sharedBy shared by} most submissions. */
+    /** The parts that match no learner, and are not shared. */
     private final List<String> unmatchedParts = new ArrayList<>();
 
     NamePartMatcher(Roster roster, String name, Set<String> shared) {
@@ -68,14 +65,8 @@ public final class NamePartMatcher {
         }
     }
 
-    /** The parts that most of these names have. They name the course or the assignment, even if a login equals one. */
-    public static Set<String> sharedBy(List<String> names) {
-        Map<String, Long> counts = names.stream()
-                .flatMap(name ->
-                        PART.matcher(name).results().map(MatchResult::group).distinct())
-                .collect(Collectors.groupingBy(Function.identity(), HashMap::new, Collectors.counting()));
-        counts.values().removeIf(count -> count < SHARING_NAMES_MIN || 2 * count <= names.size());
-        return counts.keySet();
+    static List<String> partsOf(String text) {
+        return PART.matcher(text).results().map(MatchResult::group).toList();
     }
 
     static boolean isIdLike(String part) {
@@ -111,7 +102,11 @@ public final class NamePartMatcher {
     /** Whether all these parts are shared. Only the first occurrence is: the second "ds" in "ds-lab-ds" is a login. */
     private boolean isShared(int from, int to) {
         return IntStream.range(from, to)
-                .allMatch(index -> shared.contains(words.get(index)) && words.indexOf(words.get(index)) == index);
+                .allMatch(index -> isShared(words.get(index)) && words.indexOf(words.get(index)) == index);
+    }
+
+    private boolean isShared(String word) {
+        return shared.contains(word.toLowerCase(Locale.ROOT));
     }
 
     /** One learner or one team. A team may be named after its members, as in {@code ann-bob-versions}. */
@@ -132,7 +127,7 @@ public final class NamePartMatcher {
     }
 
     private boolean isSharedOrLabWord(String word) {
-        return shared.contains(word) || roster.teams().hasOnlyLabWords(word);
+        return isShared(word) || roster.teams().hasOnlyLabWords(word);
     }
 
     /** Teams whose name is surrounded only by shared parts and the lab's name. Other text may name one learner. */

@@ -120,6 +120,7 @@ public final class Roster {
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
         for (int row = 0; row < members.size(); row++) {
             join(members.get(row), rows.get(row), group);
+            teams.declare(members.get(row), PersonColumns.id(rows.get(row), group));
         }
         for (int row = 0; row < members.size(); row++) {
             String name = rows.get(row).cell(group);
@@ -203,7 +204,7 @@ public final class Roster {
     }
 
     /** Those with that name, in any order, or with that id. */
-    List<Learner> withNameOrId(String text) {
+    public List<Learner> withNameOrId(String text) {
         return Stream.concat(byName.find(text).stream(), withId(text).stream())
                 .distinct()
                 .toList();
@@ -212,6 +213,17 @@ public final class Roster {
     /** Those whom a platform may call so. A number in place of a name is a team's, and nobody's id. */
     public List<Learner> withDownloadName(String name) {
         return name.codePoints().anyMatch(Character::isLetter) ? withNameOrId(name) : List.of();
+    }
+
+    /** Those who may have made a commit with that author. Anybody can type any author, so this never gives a mark. */
+    public List<Learner> withGitAuthor(String name, String address) {
+        // GitHub's private addresses are NUMBER+LOGIN@users.noreply.github.com.
+        String account = address.replaceFirst("@.*", "").replaceFirst("^\\d+\\+", "");
+        return Stream.of(name, address, account)
+                .filter(text -> !text.isBlank())
+                .flatMap(text -> Stream.concat(withNameOrId(text).stream(), logins.learnerWith(text).stream()))
+                .distinct()
+                .toList();
     }
 
     /** Whether anybody's name has that word. */

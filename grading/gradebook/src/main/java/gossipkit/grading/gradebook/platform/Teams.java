@@ -29,6 +29,8 @@ public final class Teams {
 
     private final Map<String, Team> byName = new LinkedHashMap<>();
     private final Map<Learner, Team> byMember = new HashMap<>();
+    private final Map<Learner, Set<Learner>> partners = new HashMap<>();
+    private final Map<String, Set<Learner>> declaredByName = new HashMap<>();
     private final NameIndex<String> index = NameIndex.forTeams();
     private final Map<TeamSpelling, Set<String>> bySpelling = new HashMap<>();
     private final Map<List<String>, List<String>> lettersByLabels = new HashMap<>();
@@ -40,7 +42,7 @@ public final class Teams {
     public record Team(String name, Set<Learner> members) {}
 
     /** @param header of the column that names the team: "1" under "Group" is also called "Group 1" */
-    void add(Learner member, String name, String header) {
+    public void add(Learner member, String name, String header) {
         if (isNoTeam(name)) {
             return;
         }
@@ -56,6 +58,25 @@ public final class Teams {
         index.add(name, key);
         index.add(header + " " + name, key);
         index.add(MoodleNaming.inFileName(name), key);
+    }
+
+    /** Notes that the instructor has named this team for the lab, unlike a roster's group, which may be a tutorial. */
+    public void declare(Learner member, String name) {
+        if (!isNoTeam(name)) {
+            Set<Learner> team =
+                    declaredByName.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new LinkedHashSet<>());
+            team.add(member);
+            partners.put(member, team);
+        }
+    }
+
+    /** The members of the learner's {@link #declare declared} team, or else the learner alone. */
+    public Stream<Learner> partnersOf(Learner learner) {
+        return partners.getOrDefault(learner, Set.of(learner)).stream();
+    }
+
+    public boolean hasDeclared() {
+        return !partners.isEmpty();
     }
 
     /** Lets the lab's name stand beside a team's in the name of a submission. */

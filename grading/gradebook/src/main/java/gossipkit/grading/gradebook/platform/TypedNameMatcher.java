@@ -23,7 +23,7 @@ public final class TypedNameMatcher {
         return EXTENSION.matcher(name).replaceFirst("");
     }
 
-    /** Finds the author. {@code shared} has the parts that most names contain: see {@link NamePartMatcher#sharedBy}. */
+    /** Finds the author. {@code shared} has the words of the {@link NamePattern}. */
     public NameMatch find(String typed, Set<String> shared) {
         return find(typed, name -> new NamePartMatcher(roster, name, shared).match());
     }

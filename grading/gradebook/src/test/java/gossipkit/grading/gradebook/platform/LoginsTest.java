@@ -53,7 +53,7 @@ class LoginsTest {
                 "hw-max hw-max-power hw-power|Ann Lee,Bob Ek,Cy Sun",
                 "hw-max-power|Bob Ek",
                 "max-power-swim power-swim|Bob Ek,Cy Sun",
-                "max power.zip ds-swim-max-power|Ann Lee,Cy Sun,Bob Ek",
+                "max power.zip ds-swim-max-power|Ann Lee,Cy Sun,",
                 "hw-max hw-maxi hw-solar-power hw-max-1|Ann Lee,,,",
                 "max solar-power|Ann Lee,",
                 "hw-zed hw-yan hw-solar-power|,,",
@@ -125,7 +125,7 @@ class LoginsTest {
 
     private static String authorsOf(TestCourse course, String... clones) {
         return Stream.of(clones)
-                .map(clone -> course.book().authorsOf(clone).stream()
+                .map(clone -> course.book().ledger().ownersOf(clone).stream()
                         .map(Learner::name)
                         .collect(Collectors.joining("+")))
                 .collect(Collectors.joining(","));

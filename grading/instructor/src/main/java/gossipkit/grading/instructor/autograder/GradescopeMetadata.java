@@ -5,7 +5,6 @@ import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.handin.HandInTracker;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -95,7 +94,7 @@ record GradescopeMetadata(JsonNode root) {
         assignmentDue.filter(any -> root.path("users").isEmpty()).ifPresent(dueTimes::add);
         LocalDateTime handedIn = time(root.path("created_at"), zone).orElseThrow(() -> missing("created_at"));
         LocalDateTime due = dueTimes.stream().max(Comparator.naturalOrder()).orElseThrow(() -> missing("due_date"));
-        return course.late().get().daysOf(HandInTracker.delay(due, handedIn));
+        return course.late().get().daysBetween(due, handedIn);
     }
 
     private static Optional<LocalDateTime> time(JsonNode field, ZoneId zone) {

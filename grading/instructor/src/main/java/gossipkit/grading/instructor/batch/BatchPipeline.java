@@ -97,7 +97,9 @@ public final class BatchPipeline implements AutoCloseable {
             graders.grade(toGrade, this);
         }
         grades.sort(Comparator.comparing(Grade::name));
-        return new BatchResult(grades, toGrade.size());
+        return new BatchResult(
+                grades,
+                toGrade.stream().map(job -> job.submissions().getFirst().name()).toList());
     }
 
     /** Makes one job of each group of identical submissions, and reports unreadable submissions at once. */

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
  * What became of a batch.
  *
  * @param grades of all submissions, sorted by name
- * @param gradedNow how many were given to a worker by this call
+ * @param gradedNow the names of those that this call gave to a worker; of identical ones, the first
  */
-public record BatchResult(List<Grade> grades, int gradedNow) {
+public record BatchResult(List<Grade> grades, List<String> gradedNow) {
 
     /** How many have no verdict but the grader's own fault. */
     public long faults() {

@@ -19,6 +19,9 @@ public record OptionsFolder(Path path) {
     /** The names in the instructor's tables that have matched a learner in some run. */
     public static final String MATCHED_NAMES = "fitted-names";
 
+    /** The pattern that the submissions' names follow. */
+    public static final String PATTERN = "pattern";
+
     public static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
     public static OptionsFolder in(Path out) {

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class Regrade {
         if (!Files.isRegularFile(results.resolve("grades.csv"))) {
             throw new UsageError("there is no grades.csv in " + results + ": name a folder that kit batch has written");
         }
-        Map<String, List<FinalMark>> marks = marks(results.resolve(Gradebook.MARKS));
+        Map<String, List<FinalMark>> marks = marks(results.resolve(MarkExport.MARKS));
         Map<String, Graded> all = new TreeMap<>();
         for (List<String> row : Table.cellsOf(results.resolve("grades.csv"), "name", "folder")) {
             all.put(row.get(0), graded(report(results, row.get(1)), marks.getOrDefault(row.get(0), List.of())));

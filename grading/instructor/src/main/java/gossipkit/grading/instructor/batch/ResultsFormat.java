@@ -17,13 +17,16 @@ public final class ResultsFormat {
     public static final String FILE = "results-format.json";
 
     /** Raise it when a record changes in a way that an older kit would misread. */
-    public static final int CURRENT = 12;
+    public static final int CURRENT = 13;
+
+    /** Earlier formats have no record of their number. */
+    private static final int FIRST_RECORDED = 12;
 
     private ResultsFormat() {}
 
     /** @throws UsageError if the folder has a newer format, or its record is damaged */
     public static void requireKnown(Path out) {
-        int format = Files.exists(out.resolve(FILE)) ? numberIn(out.resolve(FILE)) : CURRENT;
+        int format = of(out);
         if (format > CURRENT) {
             throw new UsageError(out + " has the results of a newer release (format " + format
                     + "; this kit reads up to " + CURRENT + "): use that release, or name another folder");
@@ -31,13 +34,13 @@ public final class ResultsFormat {
     }
 
     /**
-     * Gives the folder its record, unless it has one.
+     * Records that the folder has today's format.
      *
      * @throws UsageError as {@link #requireKnown} does, or if the folder cannot be written to
      */
     public static void write(Path out) {
         requireKnown(out);
-        if (Files.notExists(out.resolve(FILE))) {
+        if (isOutdated(out)) {
             new OutputFolder(out)
                     .write(
                             FILE,
@@ -45,11 +48,19 @@ public final class ResultsFormat {
         }
     }
 
+    public static boolean isOutdated(Path out) {
+        return of(out) < CURRENT;
+    }
+
+    private static int of(Path out) {
+        return Files.exists(out.resolve(FILE)) ? numberIn(out.resolve(FILE)) : FIRST_RECORDED - 1;
+    }
+
     private static int numberIn(Path file) {
         String damaged = file + " is damaged: restore it, or delete it if no newer release has used the folder";
         try {
             JsonNode format = Json.MAPPER.readTree(TextFile.read(file)).path("format");
-            if (!format.isInt() || format.intValue() < CURRENT) {
+            if (!format.isInt() || format.intValue() < FIRST_RECORDED) {
                 throw new UsageError(damaged);
             }
             return format.intValue();

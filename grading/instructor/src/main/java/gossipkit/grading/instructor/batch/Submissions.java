@@ -3,9 +3,10 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.handin.SubmissionDownload;
 import gossipkit.grading.gradebook.platform.Roster;
-import gossipkit.grading.instructor.clones.CloneFolder;
+import gossipkit.grading.gradebook.reading.SubmissionDownload;
+import gossipkit.grading.instructor.clones.Clone;
+import gossipkit.grading.instructor.clones.CollectedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ public record Submissions(List<Submission> all, SubmissionDownload download) {
         if (download.uploads().isEmpty()) {
             throw new UsageError("there are no submissions in " + folder + ": no folder, zip or .java file");
         }
-        return new Submissions(named(download), download);
+        return new Submissions(named(download, folder), download);
     }
 
     /**
@@ -52,14 +53,15 @@ public record Submissions(List<Submission> all, SubmissionDownload download) {
      */
     public static Submission single(String subject) {
         if (SubjectFinder.isOfKit(subject)) {
-            return named(SubmissionDownload.ofEntry(Path.of(subject.replace(':', '-'))))
-                    .get(0);
+            return SubmissionDownload.ofEntry(Path.of(subject.replace(':', '-')))
+                    .submissions()
+                    .getFirst();
         }
         Path path = Path.of(subject).toAbsolutePath().normalize();
         if (Files.notExists(path) || path.getFileName() == null) {
             throw new UsageError("no submission \"" + subject + "\": name a folder, zip or .java file");
         }
-        return named(SubmissionDownload.ofEntry(path)).get(0);
+        return named(SubmissionDownload.ofEntry(path), path.getParent()).getFirst();
     }
 
     /** @throws UsageError if the folder for reports is among the submissions */
@@ -70,17 +72,18 @@ public record Submissions(List<Submission> all, SubmissionDownload download) {
         }
     }
 
-    private static List<Submission> named(SubmissionDownload download) {
+    /** A repository without files stands for its newest commit. */
+    private static List<Submission> named(SubmissionDownload download, Path folder) {
         return download.submissions().stream()
-                .map(one -> CloneFolder.isBare(one)
-                        ? one.withDefect("the repository has no working tree: clone it with git's default options")
-                        : one)
+                .map(one -> Clone.in(folder, one).map(Clone::newest).orElse(one))
                 .toList();
     }
 
     /** The entries that are no submissions. */
     public List<String> leftOut() {
-        return download.leftOut();
+        return download.leftOut().stream()
+                .filter(name -> !name.equals(CollectedFolder.RECORDS))
+                .toList();
     }
 
     /** How the names were read, in a line for the screen. */

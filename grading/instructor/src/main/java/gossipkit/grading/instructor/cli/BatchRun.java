@@ -14,8 +14,10 @@ import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.clones.Clone;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +36,9 @@ final class BatchRun {
     private final Gradebook gradebook;
     private final GradebookOptions.Opened opened;
     private final Set<String> alreadyShown = ConcurrentHashMap.newKeySet();
-    private int commitsGraded;
+    /** The names of the versions that this run has given to a grader. */
+    private final Set<String> commitsGraded = new HashSet<>();
+
     private boolean hasFaults;
 
     BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
@@ -66,17 +70,15 @@ final class BatchRun {
      * @param parts the reports of each graded part. The last states the final marks.
      */
     ExitStatus grade(List<BatchPipeline.ScoredReports> parts, Graders graders) {
-        Consumer<List<Submission>> gradeCommits =
-                commits -> parts.forEach(part -> gradeCommits(commits, part, graders));
-        List<Submission> chosen = gradebook.versions().choose(submissions.all(), gradeCommits);
+        List<Submission> chosen =
+                gradebook.choose(commits -> parts.forEach(part -> gradeCommits(commits, part, graders)));
         BatchPipeline.ScoredReports last = parts.getLast();
         for (BatchPipeline.ScoredReports tests : parts.subList(0, parts.size() - 1)) {
             BatchResult result = run(tests, "submissions' tests", chosen, graders);
-            terminal.println("tests graded now: " + result.gradedNow());
+            terminal.println("tests graded now: " + gradedNow(result).size());
             noteFaults(result, "the tests of " + submissionCount(result.faults()) + ": run the command again");
         }
         BatchResult result = run(last, "submissions", chosen, graders);
-        gradeCommits.accept(gradebook.otherCode());
         try (BatchPipeline pipeline = new BatchPipeline(order, last, progress -> {}, terminal::notice)) {
             pipeline.finish(chosen);
         }
@@ -89,9 +91,9 @@ final class BatchRun {
 
     private void gradeCommits(List<Submission> commits, BatchPipeline.ScoredReports part, Graders graders) {
         if (!commits.isEmpty()) {
-            BatchResult result = run(new OtherVersionScores(part, gradebook), "commits", commits, graders);
-            commitsGraded += result.gradedNow();
-            noteFaults(result, "a commit that it compares with others: run the command again");
+            BatchResult result = run(new VersionScores(part, gradebook), "commits", commits, graders);
+            commitsGraded.addAll(result.gradedNow());
+            noteFaults(result, "a commit: run the command again");
         }
     }
 
@@ -109,7 +111,7 @@ final class BatchRun {
     private BatchResult run(BatchPipeline.Reports reports, String what, List<Submission> all, Graders graders) {
         // Commits and submissions share a cache, so a notice about it is shown only once.
         Consumer<String> notices = text -> {
-            if (reports instanceof OtherVersionScores ? alreadyShown.add(text) : !alreadyShown.contains(text)) {
+            if (reports instanceof VersionScores ? alreadyShown.add(text) : !alreadyShown.contains(text)) {
                 terminal.notice(text);
             }
         };
@@ -118,6 +120,13 @@ final class BatchRun {
                         order, reports, progress -> line.show(progress.text(line.elapsed())), notices)) {
             return pipeline.run(all, graders);
         }
+    }
+
+    /** A clone's commits are graded before its report is written, which then finds their grades in the cache. */
+    private Set<String> gradedNow(BatchResult result) {
+        Set<String> names = new HashSet<>(result.gradedNow());
+        commitsGraded.forEach(commit -> names.add(Clone.submissionOf(commit)));
+        return names;
     }
 
     private void printSummary(BatchResult result) {
@@ -133,11 +142,15 @@ final class BatchRun {
         order.lab().terms().heading().ifPresent(lines::add);
         order.lab().terms().noteOnDroppedChecks().ifPresent(lines::add);
         lines.add(submissions.naming());
-        if (commitsGraded > 0) {
-            lines.add("commits graded to compare them: " + commitsGraded);
+        lines.addAll(opened.evidence());
+        int gradedNow = gradedNow(result).size();
+        long compared = commitsGraded.size()
+                - commitsGraded.stream().map(Clone::submissionOf).distinct().count();
+        if (compared > 0) {
+            lines.add("more commits graded to compare them: " + compared);
         }
-        int others = result.grades().size() - result.gradedNow();
-        lines.add("graded now: " + result.gradedNow()
+        int others = result.grades().size() - gradedNow;
+        lines.add("graded now: " + gradedNow
                 + "; not run, since they were graded before, are copies or cannot be read: " + others);
         lines.add("grades: " + order.out().resolve("grades.csv"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
@@ -155,6 +168,6 @@ final class BatchRun {
         }
         terminal.print(String.join("\n", lines) + "\n");
         opened.showChanges(terminal::print);
-        terminal.print(gradebook.summary(order.out()));
+        terminal.print(gradebook.export().summary(order.out()));
     }
 }

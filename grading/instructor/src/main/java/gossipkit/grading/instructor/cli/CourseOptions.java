@@ -7,7 +7,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
-import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -23,6 +22,7 @@ import gossipkit.grading.instructor.cohort.SharedMistake;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -100,9 +100,10 @@ final class CourseOptions {
             MarkingScheme.Work work,
             KeptOptions kept,
             Path folder,
-            DownloadUnpacker unpacked) {
-        StarterCode starter = StarterCode.of(kit, order.lab());
-        HandInReader reader = new HandInReader(order, starter, kept.flag("at-deadline", atDeadline), unpacked);
+            DownloadUnpacker unpacked,
+            Instant now) {
+        HandInReader.Setup reader =
+                new HandInReader.Setup(kit, order, unpacked, kept.flag("at-deadline", atDeadline), now);
         return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -7,15 +8,22 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.gradebook.ExportRecord;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.ImportFile;
-import gossipkit.grading.gradebook.UploadRecord;
-import gossipkit.grading.gradebook.handin.HandInTracker;
-import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.ImportFile;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.export.UploadRecord;
+import gossipkit.grading.gradebook.ledger.Ledger;
+import gossipkit.grading.gradebook.ledger.Policy;
 import gossipkit.grading.gradebook.platform.Logins;
 import gossipkit.grading.gradebook.platform.MoodleCourseExport;
+import gossipkit.grading.gradebook.platform.NamePattern;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.reading.Adjustments;
+import gossipkit.grading.gradebook.reading.CodeReader;
+import gossipkit.grading.gradebook.reading.LedgerReader;
+import gossipkit.grading.gradebook.reading.Origins;
+import gossipkit.grading.gradebook.reading.SubmissionAuthors;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.BatchLock;
@@ -32,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
@@ -43,7 +52,7 @@ final class GradebookOptions {
             names = "--roster",
             paramLabel = "FILE",
             description = "The learners, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
-                    + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
+                    + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + MarkExport.IMPORT
                     + " to upload, or else the files for Moodle or Canvas in moodle/ or canvas/.")
     private Optional<Path> roster = Optional.empty();
 
@@ -63,7 +72,7 @@ final class GradebookOptions {
     @Option(
             names = "--groups",
             paramLabel = "FILE",
-            description = "The teams, if the roster has no column Group: a table with name, group.")
+            description = "The teams: a table with name, group. A member's git repository then counts for the team.")
     private Optional<Path> groups = Optional.empty();
 
     @Option(
@@ -92,7 +101,8 @@ final class GradebookOptions {
             names = "--adjust",
             paramLabel = "FILE",
             description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
-                    + " until, and a column for each part of the mark in course.yaml. Points and marks are out of 100."
+                    + " until, commit, submission, and a column for each part of the mark in course.yaml."
+                    + " Points and marks are out of 100."
                     + " Learners see the reason. Later runs remember the table.")
     private Optional<Path> adjust = Optional.empty();
 
@@ -124,16 +134,23 @@ final class GradebookOptions {
     /**
      * The submissions of a folder, and a gradebook for them.
      *
-     * @param gradebook has the adjustments, and no marks yet
+     * @param gradebook has the ledger, and no grades yet
+     * @param evidence what the owners and the times rest on, in lines for the screen
      */
-    record Opened(Submissions submissions, Gradebook gradebook, KeptOptions terms) {
+    record Opened(
+            Submissions submissions,
+            Gradebook gradebook,
+            KeptOptions terms,
+            Optional<HandInReader> handIns,
+            List<String> evidence) {
 
-        /** Saves the format and the options before grading begins, so that an interrupted run loses neither. */
+        /** Saves the format, the options and the hand-ins before grading begins, so that an interrupted run loses none. */
         void keep() {
             BatchLock lock = new BatchLock(OutputFolder.ownerOnly(terms.out()).path());
             try (lock) {
                 ResultsFormat.write(terms.out());
                 terms.save();
+                handIns.ifPresent(reader -> reader.write(new OutputFolder(terms.out())));
             }
         }
 
@@ -149,7 +166,7 @@ final class GradebookOptions {
      * @param handIns empty if git clones are read like any folder
      * @throws UsageError if the folder or one of the files is wrong
      */
-    Opened open(Lab lab, Work work, Path folder, KeptOptions kept, Optional<HandInReader> handIns) {
+    Opened open(Lab lab, Work work, Path folder, KeptOptions kept, Optional<HandInReader.Setup> handIns) {
         return open(lab, work, folder, kept, handIns, roster -> {});
     }
 
@@ -159,7 +176,7 @@ final class GradebookOptions {
             Work work,
             Path folder,
             KeptOptions kept,
-            Optional<HandInReader> handIns,
+            Optional<HandInReader.Setup> handIns,
             Consumer<Roster> addNames) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
@@ -184,36 +201,61 @@ final class GradebookOptions {
                         .logins()
                         .add(rows, kept.unknownNames()));
         learners.ifPresent(addNames);
-        String kind = work.kindIn(lab);
+        Optional<ImportFile> importFile = importFile(table, learners, work.kindIn(lab), kept);
+        boolean atDeadline = handIns.filter(HandInReader.Setup::atDeadline).isPresent();
+        Policy policy = Policy.of(scheme, course, kept.flag("late-from-roster", lateFromRoster), atDeadline);
+
+        Submissions found = Submissions.in(folder, kept.out(), learners);
+        Optional<HandInReader> reader =
+                handIns.map(setup -> new HandInReader(setup, folder, found, policy, kept::warn));
+        Roster cohort = learners.orElseGet(() -> Roster.of(found.all()));
+        Optional<NamePattern> pattern = keptPattern(kept);
+        SubmissionAuthors owners = new SubmissionAuthors(
+                cohort,
+                reader.map(HandInReader::submissions).orElse(found.all()),
+                found.download(),
+                reader.map(one -> one.origins(cohort, pattern)).orElse(new Origins(Map.of(), Set.of(), pattern)));
+        table.ifPresent(rows -> cohort.requireSameAssignment(rows.source(), found.all(), owners::authorsOf));
+        Adjustments adjustments = adjustments(owners, scheme, course, kept);
+        Ledger ledger = reader.map(one -> one.read(owners, adjustments))
+                .orElseGet(
+                        () -> new LedgerReader(owners, adjustments, policy, CodeReader.NONE, Optional.empty()).read());
+
+        List<String> evidence = new ArrayList<>();
+        owners.pattern().ifPresent(taken -> {
+            kept.put(OptionsFolder.PATTERN, taken);
+            evidence.add("pattern of names: " + Harmless.name(taken.toString()) + ", kept in "
+                    + kept.fileOf(OptionsFolder.PATTERN));
+        });
+        reader.ifPresent(one -> evidence.addAll(one.evidence()));
+        return new Opened(found, new Gradebook(ledger, importFile), kept, reader, evidence);
+    }
+
+    private Optional<ImportFile> importFile(
+            Optional<Table> table, Optional<Roster> learners, String kind, KeptOptions kept) {
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
         ExportRecord exported = ExportRecord.read(kept.out());
-        if (table.isPresent() && roster.isEmpty()) {
+        if (table.isEmpty()) {
+            return Optional.empty();
+        }
+        if (roster.isEmpty()) {
             kept.tell(
                     "this run removes the files to upload, because the saved roster may lack marks that you have entered on"
                             + " the platform. For new files, give a fresh one with --roster");
+            return Optional.empty();
         }
-        Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
-                .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));
-        importFile.flatMap(file -> file.whyOutdated(learners.orElseThrow())).ifPresent(kept::warn);
-        importFile.flatMap(ImportFile::whyWithoutComments).ifPresent(kept::warn);
-        Submissions submissions = Submissions.in(folder, kept.out(), learners);
-        Gradebook gradebook = new Gradebook(
-                learners.orElseGet(() -> Roster.of(submissions.all())),
-                importFile,
-                submissions.all(),
-                submissions.download(),
-                scheme);
-        learners.ifPresent(known ->
-                known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook::authorsOf));
-        addAdjustments(gradebook, course, kept);
-        Submissions graded =
-                handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
-        boolean countsDays = countLateDays(gradebook.handIns(), course, kept);
-        boolean datesCommits = gradebook.handIns().hasClones() && course.due().isPresent();
-        if (!countsDays && !datesCommits) {
-            gradebook.adjustments().noteUnusedExtensions();
-        }
-        return new Opened(graded, gradebook, kept);
+        ImportFile file = new ImportFile(table.get(), assignment, kind, exported, overwrite);
+        file.whyOutdated(learners.orElseThrow()).ifPresent(kept::warn);
+        file.whyWithoutComments().ifPresent(kept::warn);
+        return Optional.of(file);
+    }
+
+    private static Optional<NamePattern> keptPattern(KeptOptions kept) {
+        return kept.text(OptionsFolder.PATTERN)
+                .map(text -> NamePattern.parse(text)
+                        .orElseThrow(() -> new UsageError(kept.fileOf(OptionsFolder.PATTERN)
+                                + " must have one pattern of names, such as ds-{login}: correct it, or add --forget "
+                                + OptionsFolder.PATTERN)));
     }
 
     /** A course holds code, so the kit loads only one that the user names. */
@@ -235,17 +277,17 @@ final class GradebookOptions {
         return cost.map(BigDecimal::valueOf).map(policy::withPointsPerDay).orElse(policy);
     }
 
-    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptOptions kept) {
+    private Adjustments adjustments(
+            SubmissionAuthors owners, MarkingScheme scheme, CourseTerms course, KeptOptions kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
-        days.ifPresent(
-                rows -> gradebook.adjustments().addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
-        changes.ifPresent(
-                rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
-        if (gradebook.scheme().work() == Work.TESTS
-                && gradebook.scheme().parts().isEmpty()) {
-            gradebook.adjustments().noteUnusedParts();
+        Adjustments adjustments = new Adjustments(owners);
+        days.ifPresent(rows -> adjustments.addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
+        changes.ifPresent(rows -> adjustments.add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
+        if (scheme.work() == Work.TESTS && scheme.parts().isEmpty()) {
+            adjustments.noteUnusedParts();
         }
+        return adjustments;
     }
 
     private static List<String> noteColumns(Table table, KeptOptions kept) {
@@ -258,16 +300,6 @@ final class GradebookOptions {
                 + "\" stays a note, as in the release that began this folder. To make it count, remove the line \""
                 + name + "\" from " + kept.fileOf(OptionsFolder.NOTES) + ". With --forget notes, all columns count"));
         return List.copyOf(notes.keySet());
-    }
-
-    /** Returns whether an option or the course asks for late days to be counted. */
-    private boolean countLateDays(HandInTracker handIns, CourseTerms course, KeptOptions kept) {
-        if (kept.flag("late-from-roster", lateFromRoster)) {
-            handIns.countLateDays(Optional.empty());
-            return true;
-        }
-        course.late().ifPresent(any -> handIns.countLateDays(course.due()));
-        return course.late().isPresent();
     }
 
     /** @throws UsageError if there is none */

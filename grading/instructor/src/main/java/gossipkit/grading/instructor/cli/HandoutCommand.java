@@ -84,6 +84,7 @@ final class HandoutCommand extends Subcommand {
         requireSoundChecks(labs);
         Handout.Written written = handout.write(folder);
         recordStarters(labs);
+        written.commit().ifPresent(_ -> noteInCourse());
         handout.notes().forEach(terminal::println);
         terminal.println("handout: " + folder + ", " + written.files() + " files");
         terminal.println(written.commit()
@@ -107,6 +108,9 @@ final class HandoutCommand extends Subcommand {
         requireSoundChecks(labs);
         HandoutUpdate.Result done = handout.update(earlier);
         recordStarters(added);
+        if (earlier.isBegunByKit()) {
+            noteInCourse();
+        }
         handout.notes().forEach(terminal::println);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
@@ -119,6 +123,11 @@ final class HandoutCommand extends Subcommand {
             terminal.println("commit: " + commit);
             terminal.println("Next: git push there. Learners get the update with git pull --no-rebase.");
         });
+    }
+
+    /** A batch tells the instructor's commits from the learners' by the handout's repository. */
+    private void noteInCourse() {
+        ActiveCourse.folder().ifPresent(course -> course.addHandout(folder));
     }
 
     private void recordStarters(List<Lab> labs) {

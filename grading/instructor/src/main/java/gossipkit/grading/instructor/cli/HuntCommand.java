@@ -130,6 +130,7 @@ final class HuntCommand extends Subcommand {
         Gradebook marks = opened.gradebook();
         lab.terms().course().ifPresent(this::say);
         say(handedIn.naming());
+        opened.evidence().forEach(this::say);
         ExitStatus status = ExitStatus.OK;
         try (IsolatedSubjects subjects = unsafe.start(equipment.isolated(), true);
                 IsolatedTests tests = IsolatedTests.start()) {
@@ -153,16 +154,16 @@ final class HuntCommand extends Subcommand {
                 }
             }
         }
-        marks.write(new OutputFolder(folder));
+        marks.export().write(new OutputFolder(folder));
         opened.showChanges(terminal::print);
-        marks.summary(folder).lines().forEach(this::say);
+        marks.export().summary(folder).lines().forEach(this::say);
         opened.terms().repeatWarnings();
         return status;
     }
 
     private void mark(Submission submission, Hunt hunt, HuntMarker marker, Gradebook marks) {
         String name = submission.name();
-        List<Learner> authors = marks.authorsOf(name);
+        List<Learner> authors = marks.ledger().ownersOf(name);
         if (authors.isEmpty()) {
             return;
         }

@@ -48,6 +48,7 @@ final class KeptOptions {
             "late-from-roster",
             "logins",
             OptionsFolder.NOTES,
+            OptionsFolder.PATTERN,
             "roster",
             "seed");
 

@@ -3,8 +3,8 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkChanges;
-import gossipkit.grading.gradebook.MarkRecord;
+import gossipkit.grading.gradebook.export.MarkChanges;
+import gossipkit.grading.gradebook.export.MarkRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class LastRun {
 
     /** Shows what has changed. The new marks are recorded only then, so an interrupted run hides no change. */
     void replaceBy(Gradebook gradebook, Consumer<String> screen) {
-        MarkRecord now = new MarkRecord(lab.id(), false, gradebook.recordedMarks());
+        MarkRecord now = new MarkRecord(lab.id(), false, gradebook.export().recordedMarks(gradebook.inputs()));
         marks.ifPresent(last -> show(new MarkChanges(last, now).lines(), screen));
         now.write(new OutputFolder(out));
     }

@@ -4,12 +4,13 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.gradebook.ExportRecord;
-import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkRecord;
-import gossipkit.grading.gradebook.UploadRecord;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.export.MarkRecord;
+import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import gossipkit.grading.instructor.batch.ResultsFormat;
+import gossipkit.grading.instructor.clones.SeenCommits;
 import gossipkit.grading.instructor.cohort.ClassReportFiles;
 import gossipkit.grading.instructor.exam.Hunt;
 import gossipkit.grading.instructor.exam.TestsClassReport;
@@ -38,7 +39,8 @@ record ResultsFolder(Path out, Work work) {
             ExportRecord.FILE,
             UploadRecord.FILE,
             "hand-ins.csv",
-            "code-with-days.csv");
+            "code-with-days.csv",
+            SeenCommits.FILE);
 
     /** @throws UsageError if the run would replace other marks or somebody else's file, or write into a handout */
     void requireUsableFor(Lab lab) {
@@ -63,7 +65,7 @@ record ResultsFolder(Path out, Work work) {
             OwnFiles.require(out.resolve("kept"), Files::isDirectory);
         }
         // The tables are written last, so a folder of the kit may not have them yet.
-        OwnFiles.require(out.resolve(Gradebook.MARKS), file -> isOfKit && OwnFiles.begins(file, HEADER_OF_MARKS));
+        OwnFiles.require(out.resolve(MarkExport.MARKS), file -> isOfKit && OwnFiles.begins(file, HEADER_OF_MARKS));
         if (work != Work.HUNT && !(isOfKit && hasGrades(HEADER_OF_GRADES))) {
             OwnFiles.require(out.resolve(GRADES), any -> false);
             OwnFiles.require(out, List.of("class.html", "class.json"), cohortReport());
@@ -73,7 +75,7 @@ record ResultsFolder(Path out, Work work) {
     /** @throws UsageError if the run would replace that table, which it reads */
     void requireSpared(Path table) {
         List<String> names = new ArrayList<>(cohortReport());
-        names.addAll(work == Work.HUNT ? List.of(Gradebook.MARKS) : List.of(Gradebook.MARKS, GRADES));
+        names.addAll(work == Work.HUNT ? List.of(MarkExport.MARKS) : List.of(MarkExport.MARKS, GRADES));
         if (names.stream().map(out::resolve).anyMatch(file -> isSame(file, table))) {
             throw new UsageError("nothing written: this run would replace " + table + ". Move it out of " + out);
         }

@@ -11,7 +11,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.gradebook.handin.SubmittedLabDetector;
+import gossipkit.grading.gradebook.reading.SubmittedLabDetector;
 import gossipkit.grading.importer.suggest.ComparedSubmissions;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchPipeline;

@@ -14,7 +14,7 @@ import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.export.Problem;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.exam.Examiner;
 import gossipkit.grading.instructor.exam.Reply;
@@ -78,7 +78,7 @@ final class VivaCommand extends Subcommand {
     private IsolationOption.Unsafe unsafe;
 
     private final Map<String, Viva> byFolder = new LinkedHashMap<>();
-    private final List<Gradebook.Problem> without = new ArrayList<>();
+    private final List<Problem> without = new ArrayList<>();
 
     @Override
     protected ExitStatus execute() {
@@ -111,7 +111,7 @@ final class VivaCommand extends Subcommand {
                             one.folder(),
                             examiner.examine(isOfKit() ? named.orElseThrow().sources() : one.read(asked), number));
                 } catch (Ungradable why) {
-                    without.add(new Gradebook.Problem(
+                    without.add(new Problem(
                             one.name(), why.reason().lines().findFirst().orElse("")));
                 }
             }

@@ -22,7 +22,7 @@ public final class CloneFolder {
      * Picks the lab's clone in a folder that holds only clones, such as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Among
      * several, picks the only clone named after the lab, or else the only clone with the lab's code.
      */
-    public static Optional<Submission> inside(Submission one, String lab, GradedCodeHasher code) {
+    public static Optional<Clone> inside(Submission one, String lab, GradedCodeHasher code) {
         if (!isFolder(one) || isClone(one)) {
             return Optional.empty();
         }
@@ -41,7 +41,8 @@ public final class CloneFolder {
         }
         return onlyMatch(clones, any -> true)
                 .or(() -> onlyMatch(clones, clone -> clone.uploads().firstKey().endsWith("-" + lab)))
-                .or(() -> onlyMatch(clones, clone -> !code.hashOf(clone).equals(GradedCodeHasher.NONE)));
+                .or(() -> onlyMatch(clones, clone -> !code.hashOf(clone).equals(GradedCodeHasher.NONE)))
+                .map(Clone::of);
     }
 
     private static Optional<Submission> onlyMatch(List<Submission> clones, Predicate<Submission> fits) {
@@ -49,13 +50,13 @@ public final class CloneFolder {
         return found.stream().findFirst().filter(any -> found.size() == 1);
     }
 
-    public static boolean isClone(Submission one) {
+    static boolean isClone(Submission one) {
         return isFolder(one) && Files.exists(one.path().resolve(".git"), LinkOption.NOFOLLOW_LINKS) || isBare(one);
     }
 
     /** Whether the submission has no working tree, as after {@code --bare} or {@code --no-checkout}. */
-    public static boolean isBare(Submission one) {
-        Path git = gitFolderOf(one);
+    static boolean isBare(Submission one) {
+        Path git = gitFolderOf(one.path());
         return isFolder(one)
                 && Files.isRegularFile(git.resolve("HEAD"))
                 && Files.isDirectory(git.resolve("objects"))
@@ -66,8 +67,8 @@ public final class CloneFolder {
         return one.uploads().size() == 1 && Files.isDirectory(one.path(), LinkOption.NOFOLLOW_LINKS);
     }
 
-    static Path gitFolderOf(Submission one) {
-        Path inside = one.path().resolve(".git");
-        return Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : one.path();
+    static Path gitFolderOf(Path folder) {
+        Path inside = folder.resolve(".git");
+        return Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : folder;
     }
 }

@@ -1,13 +1,14 @@
 package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.search.GradedCodeHasher;
+import gossipkit.grading.core.search.GradedCodeHasher.Summary;
 import gossipkit.grading.core.search.SourceTree;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,55 +28,50 @@ final class CodeHistory {
     /** An archive is unpacked in another process, for each commit again. */
     private static final int WORK_PER_ARCHIVE = 10_000_000;
 
+    private static final byte[] LFS_POINTER = "version https://git-lfs".getBytes(StandardCharsets.US_ASCII);
+
     private final GitHistory git;
-    private final GradedCodeHasher code;
-    private final Map<ObjectId, String> hashByTree = new HashMap<>();
+    private final LabCode code;
+    private final Map<ObjectId, Summary> byTree = new HashMap<>();
+    private final Map<ObjectId, String> absentByTree = new HashMap<>();
     private final Map<Commit, Commit> origins = new HashMap<>();
-    private final Map<Commit, Boolean> workByCommit = new HashMap<>();
     private final Set<ObjectId> parsed = new HashSet<>();
 
-    CodeHistory(GitHistory git, GradedCodeHasher code) {
+    CodeHistory(GitHistory git, LabCode code) {
         this.git = git;
         this.code = code;
     }
 
-    String codeOf(Commit commit) throws IOException {
-        if (!hashByTree.containsKey(commit.tree())) {
-            hashByTree.put(commit.tree(), code.hashOf(commit.id().name(), new CommitTree(git.filesOf(commit))));
-        }
-        return hashByTree.get(commit.tree());
-    }
-
-    /** False if the commit lacks the lab's code, or has the code that the kit or a template began with. */
-    boolean hasWork(Commit commit) throws IOException {
-        if (!workByCommit.containsKey(commit)) {
-            boolean isBegun = code.isBegun(commit.id().name(), new CommitTree(git.filesOf(commit)));
-            workByCommit.put(commit, isBegun && !isHandedOut(commit));
-        }
-        return workByCommit.get(commit);
-    }
-
-    /** Whether the kit alone made the code. Its update of a given file in a learner's repository keeps the work. */
-    boolean isHandedOut(Commit commit) throws IOException {
-        return ancestorsOf(originOf(commit)).stream().allMatch(Commit::isByKit);
-    }
-
-    /**
-     * Finds the commit that dates the code with that hash: the newest before {@code end}, or else the earliest. Any
-     * commit before {@code end} is on time, so usually only one has to be read.
-     */
-    Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition mayBeGraded) throws IOException {
-        List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
-        all.sort(Comparator.comparing((Commit commit) -> !commit.time().isBefore(end))
-                .thenComparing(commit -> Duration.between(end, commit.time()).abs())
-                // A handout update has its parent's time, so the learner's commit goes first.
-                .thenComparing(Commit::isByKit));
-        for (Commit commit : all) {
-            if (codeOf(commit).equals(hash) && mayBeGraded.test(commit)) {
-                return Optional.of(commit);
+    /** A commit that is too large to read has unknown code, and harms no other. */
+    Summary summaryOf(Commit commit) throws IOException {
+        if (!byTree.containsKey(commit.tree())) {
+            try {
+                CommitTree files = new CommitTree(commit.tree(), git.treeOf(commit));
+                byTree.put(commit.tree(), code.hasher().summaryOf(commit.id().name(), files, code.isReference()));
+            } catch (UnusableException.TooLarge reportedIfItIsGraded) {
+                byTree.put(commit.tree(), Summary.UNREADABLE);
             }
         }
-        return Optional.empty();
+        return byTree.get(commit.tree());
+    }
+
+    String codeOf(Commit commit) throws IOException {
+        return summaryOf(commit).hash();
+    }
+
+    /** Commits in which the kit finds no code can still differ: one may lack the class, and another have two. */
+    String keyOf(Commit commit) throws IOException {
+        return codeOf(commit).equals(GradedCodeHasher.NONE) ? commit.tree().name() : codeOf(commit);
+    }
+
+    boolean haveSameCode(Commit one, Commit other) throws IOException {
+        return keyOf(one).equals(keyOf(other));
+    }
+
+    /** Names something of which the commit has only a pointer, and that may be code. */
+    Optional<String> absentPartOf(Commit commit) throws IOException {
+        summaryOf(commit);
+        return Optional.ofNullable(absentByTree.get(commit.tree()));
     }
 
     /** Drops superseded branch tips, and keeps one tip for each version of the code, in the same order. */
@@ -120,8 +116,13 @@ final class CodeHistory {
         return parentWithCodeOf(commit).isEmpty() && !codeOf(commit).equals(GradedCodeHasher.NONE);
     }
 
-    /** Whether a source or an archive differs from that of each parent. Reads no file's content. */
-    boolean touchesSources(Commit commit) throws IOException {
+    /** Whether a person has changed a source or an archive, in this commit or before. Reads no file's content. */
+    boolean followsEditOfSources(Commit commit) throws IOException {
+        return !git.lastWhere(List.of(commit), older -> older.isEdit() && touchesSources(older))
+                .isEmpty();
+    }
+
+    private boolean touchesSources(Commit commit) throws IOException {
         for (Commit parent : git.parentsOf(commit)) {
             if (sourcesOf(parent).equals(sourcesOf(commit))) {
                 return false;
@@ -131,7 +132,7 @@ final class CodeHistory {
     }
 
     private Map<String, Optional<ObjectId>> sourcesOf(Commit commit) throws IOException {
-        Map<String, Optional<ObjectId>> files = git.filesOf(commit);
+        Map<String, Optional<ObjectId>> files = git.treeOf(commit).blobs();
         files.keySet().removeIf(path -> !FileKinds.mayHoldSource(path));
         return files;
     }
@@ -168,10 +169,14 @@ final class CodeHistory {
 
     /** The files of a commit, without links and libraries. */
     private final class CommitTree implements SourceTree {
+        private final ObjectId id;
         private final SortedMap<String, Optional<ObjectId>> blobs;
 
-        CommitTree(SortedMap<String, Optional<ObjectId>> blobs) {
-            this.blobs = blobs;
+        CommitTree(ObjectId id, GitHistory.Tree tree) {
+            this.id = id;
+            this.blobs = tree.blobs();
+            tree.submodules()
+                    .forEach(path -> absentByTree.putIfAbsent(id, "the files of the submodule " + Harmless.name(path)));
         }
 
         @Override
@@ -185,6 +190,9 @@ final class CodeHistory {
         public byte[] read(String path, int bytesMax) throws IOException {
             ObjectId blob = blobs.get(path).orElseThrow();
             byte[] bytes = git.firstBytes(blob, bytesMax);
+            if (FileKinds.isJava(path) && Arrays.mismatch(LFS_POINTER, bytes) == LFS_POINTER.length) {
+                absentByTree.putIfAbsent(id, Harmless.name(path) + ", which is stored in Git LFS");
+            }
             if (FileKinds.isArchive(path)) {
                 git.charge(WORK_PER_ARCHIVE);
             } else if (parsed.add(blob)) {

@@ -1,63 +1,62 @@
 package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.KitVersion;
-import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.util.RawParseUtils;
 
 /**
- * A commit of a submitted git clone, with the dates from which a batch decides lateness.
+ * A commit of a submitted git clone, as it describes itself.
  *
- * @param time the latest committer date of this commit and its ancestors, since no commit precedes its parents
- * @param written the author date, which a rebase keeps while it renews {@code time}
+ * @param parents without those that a shallow clone lacks
+ * @param isRoot whether it begins a history. In a copy of a template, the kit is not the committer of the starter
+ * @param order is higher than that of each ancestor
+ * @param isByKitAlone whether the kit has made this commit and all its ancestors
  */
-record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents, Kind kind) {
+record Commit(
+        ObjectId id,
+        ObjectId tree,
+        List<ObjectId> parents,
+        Signature author,
+        Signature committer,
+        boolean isRoot,
+        boolean isSquash,
+        int order,
+        boolean isByKitAlone) {
 
     /** The subjects that git and GitHub propose for a squash merge. */
     private static final Pattern SQUASH = Pattern.compile("^Squashed commit |\\(#\\d{1,9}\\)$");
 
-    enum Kind {
-        PLAIN,
-        SQUASH,
-        BY_KIT,
-        /** The commit's own date is before a parent's. */
-        MISDATED
+    /** Its order is not known until {@link #after} tells it. */
+    static Commit of(ObjectId id, RevCommit read, List<ObjectId> parents) {
+        byte[] raw = read.getRawBuffer();
+        return new Commit(
+                id,
+                read.getTree().copy(),
+                parents,
+                Signature.at(raw, RawParseUtils.author(raw, 0)),
+                Signature.at(raw, RawParseUtils.committer(raw, 0)),
+                read.getParentCount() == 0,
+                SQUASH.matcher(read.getShortMessage()).find(),
+                0,
+                false);
     }
 
-    static Commit of(ObjectId id, RevCommit read, List<ObjectId> parents) {
-        Instant time = read.getCommitterIdent().getWhenAsInstant();
-        Instant written = read.getAuthorIdent().getWhenAsInstant();
-        return new Commit(id, read.getTree().copy(), time, written, parents, kindOf(read));
+    Commit after(List<Commit> readParents, int number) {
+        boolean isAlone = isByKit() && readParents.stream().allMatch(Commit::isByKitAlone);
+        return new Commit(id, tree, parents, author, committer, isRoot, isSquash, number, isAlone);
     }
 
     /** The committer identifies the kit's commits: one that a learner has amended keeps its author. */
-    private static Kind kindOf(RevCommit commit) {
-        if (commit.getCommitterIdent().getEmailAddress().equals(KitVersion.COMMIT_MAIL)) {
-            return Kind.BY_KIT;
-        }
-        return SQUASH.matcher(commit.getShortMessage()).find() ? Kind.SQUASH : Kind.PLAIN;
-    }
-
     boolean isByKit() {
-        return kind == Kind.BY_KIT;
-    }
-
-    /** A non-merge commit by the kit, or any root commit: in a copy of a template, the kit is not its committer. */
-    boolean isStarter() {
-        return parents.isEmpty() || isByKit() && parents.size() == 1;
+        return committer.address().equals(KitVersion.COMMIT_MAIL);
     }
 
     /** Whether a person made this commit, after the starter. */
     boolean isEdit() {
-        return !isByKit() && !isStarter();
-    }
-
-    Commit notBefore(Commit parent) {
-        return time.isBefore(parent.time)
-                ? new Commit(id, tree, parent.time, written, parents, isByKit() ? kind : Kind.MISDATED)
-                : this;
+        return !isByKit() && !isRoot;
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,10 @@ import org.eclipse.jgit.lib.Config;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectLoader;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevTag;
 import org.eclipse.jgit.treewalk.TreeWalk;
 import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
@@ -61,20 +62,19 @@ final class GitHistory implements AutoCloseable {
     private final Map<ObjectId, Commit> commits = new HashMap<>();
     private long work;
 
-    /** Says what is wrong with a repository. Any other exception is a fault of the kit or the machine. */
-    static final class UnusableException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        UnusableException(String cause) {
-            super("the repository " + cause);
-        }
-    }
+    /**
+     * The files of a commit, without tools' leftovers.
+     *
+     * @param blobs by path. A link named {@code *.java} has none
+     */
+    record Tree(SortedMap<String, Optional<ObjectId>> blobs, List<String> submodules) {}
 
     interface Condition {
         boolean test(Commit commit) throws IOException;
     }
 
-    GitHistory(Path git) throws IOException {
+    /** @param borrowed folders of objects that the kit itself has made. A clone's own list of them is not trusted */
+    GitHistory(Path git, List<Path> borrowed) throws IOException {
         this.git = git;
         try (Stream<Path> unsafeFiles = Files.find(git, Integer.MAX_VALUE, this::isUnsafe)) {
             if (!Files.isDirectory(git) || unsafeFiles.findAny().isPresent()) {
@@ -83,8 +83,9 @@ final class GitHistory implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             throw asUnusable(e);
         }
+        File[] alternates = borrowed.stream().map(Path::toFile).toArray(File[]::new);
         this.objects =
-                new ObjectDirectory(new Config(), git.resolve("objects").toFile(), new File[0], FS.DETECTED, null);
+                new ObjectDirectory(new Config(), git.resolve("objects").toFile(), alternates, FS.DETECTED, null);
         this.reader = objects.newReader();
     }
 
@@ -99,35 +100,56 @@ final class GitHistory implements AutoCloseable {
         return Files.exists(git.resolve("shallow"));
     }
 
-    Commit head() throws IOException {
+    static UnusableException shallow() {
+        return new UnusableException("is a shallow clone, without its history: run git fetch --unshallow in it");
+    }
+
+    GitRefs refs() throws IOException {
         try {
-            return commit(new GitRefs(git).head());
+            return new GitRefs(git);
         } catch (IOException | RuntimeException e) {
             throw asUnusable(e);
         }
     }
 
-    boolean isDetached() throws IOException {
-        return new GitRefs(git).isDetached();
+    Commit commit(String id) throws IOException {
+        try {
+            return commit(ObjectId.fromString(id));
+        } catch (IOException | RuntimeException e) {
+            throw asUnusable(e);
+        }
     }
 
-    /** Each current or former branch tip and fetched commit, with where it is. Omits tags and pruned commits. */
-    Map<Commit, String> places() throws IOException {
-        Map<Commit, String> places = new LinkedHashMap<>();
+    /** The commit with that id, or that a tag with that id leads to. Empty if it is pruned, or is no commit. */
+    Optional<Commit> find(String id) throws IOException {
         try {
-            for (Map.Entry<String, String> place : new GitRefs(git).places().entrySet()) {
-                ObjectId id = ObjectId.fromString(place.getKey());
-                if (reader.has(id)) {
-                    chargeForObject(id, METADATA_BYTES_MAX);
-                    if (reader.open(id).getType() == Constants.OBJ_COMMIT) {
-                        places.put(commit(id), place.getValue());
-                    }
-                }
+            ObjectId next = ObjectId.fromString(id);
+            if (commits.containsKey(next)) {
+                return Optional.of(commits.get(next));
             }
+            while (reader.has(next)) {
+                charge(WORK_PER_COMMIT);
+                chargeForObject(next, METADATA_BYTES_MAX);
+                ObjectLoader object = reader.open(next);
+                if (object.getType() != Constants.OBJ_TAG) {
+                    return object.getType() == Constants.OBJ_COMMIT ? Optional.of(commit(next)) : Optional.empty();
+                }
+                next = RevTag.parse(object.getBytes()).getObject().copy();
+            }
+            return Optional.empty();
         } catch (IOException | RuntimeException e) {
             throw asUnusable(e);
         }
-        return places;
+    }
+
+    /** Those of the commits that no other has in its history, in the same order. */
+    List<Commit> withoutAncestors(Collection<Commit> tips) throws IOException {
+        List<Commit> parents = new ArrayList<>();
+        for (Commit tip : tips.size() > 1 ? tips : List.<Commit>of()) {
+            parents.addAll(parentsOf(tip));
+        }
+        Set<Commit> ancestors = ancestorsOf(parents);
+        return tips.stream().filter(tip -> !ancestors.contains(tip)).toList();
     }
 
     /** The first parent comes first. The oldest commits of a shallow clone have none. */
@@ -165,24 +187,26 @@ final class GitHistory implements AutoCloseable {
         return seen;
     }
 
-    /** Reads a commit, and dates it no earlier than its parents. Uses a loop: recursion could overflow the stack. */
+    /** Reads a commit after all its ancestors. Uses a loop: recursion could overflow the stack. */
     private Commit commit(ObjectId id) throws IOException {
-        Map<ObjectId, Commit> undated = new HashMap<>();
+        Map<ObjectId, Commit> unfinished = new HashMap<>();
         Deque<ObjectId> pending = new ArrayDeque<>(List.of(id));
         while (!pending.isEmpty()) {
             ObjectId next = pending.peek();
             if (commits.containsKey(next)) {
                 charge(WORK_PER_COMMIT);
                 pending.pop();
-            } else if (undated.containsKey(next)) {
-                Commit read = undated.remove(next);
+            } else if (unfinished.containsKey(next)) {
+                Commit read = unfinished.remove(next);
                 if (!commits.keySet().containsAll(read.parents())) {
                     throw new UnusableException("has a commit that is its own ancestor: clone it again");
                 }
-                commits.put(next, read.parents().stream().map(commits::get).reduce(read, Commit::notBefore));
+                commits.put(
+                        next,
+                        read.after(read.parents().stream().map(commits::get).toList(), commits.size()));
             } else {
-                undated.put(next, parse(next));
-                undated.get(next).parents().forEach(pending::push);
+                unfinished.put(next, parse(next));
+                unfinished.get(next).parents().forEach(pending::push);
             }
         }
         return commits.get(id);
@@ -209,8 +233,8 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** The blob of each file by its path, without tools' leftovers. A link named {@code *.java} has no blob. */
-    SortedMap<String, Optional<ObjectId>> filesOf(Commit commit) throws IOException {
+    Tree treeOf(Commit commit) throws IOException {
+        List<String> submodules = new ArrayList<>();
         SortedMap<String, Optional<ObjectId>> files = new TreeMap<>();
         try (TreeWalk walk = new TreeWalk(reader)) {
             long bytesLeft = BYTES_MAX - chargeForObject(commit.tree(), METADATA_BYTES_MAX);
@@ -218,13 +242,16 @@ final class GitHistory implements AutoCloseable {
             for (int seen = 1; walk.next(); seen++) {
                 charge(WORK_PER_FILE);
                 if (seen > FILES_MAX || walk.getPathLength() > PATH_BYTES_MAX) {
-                    throw new UnusableException("has more than " + FILES_MAX + " files, or too long a path");
+                    throw new UnusableException.TooLarge(
+                            "has a commit with more than " + FILES_MAX + " files, or too long a path");
                 }
                 if (walk.isSubtree() && !FileKinds.isLeftover(walk.getNameString())) {
                     bytesLeft -= chargeForObject(walk.getObjectId(0), Math.min(bytesLeft, METADATA_BYTES_MAX));
                     walk.enterSubtree();
                 } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE) {
                     files.put(walk.getPathString(), Optional.of(walk.getObjectId(0)));
+                } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_GITLINK) {
+                    submodules.add(walk.getPathString());
                 } else if (!walk.isSubtree() && walk.getNameString().endsWith(".java")) {
                     files.put(walk.getPathString(), Optional.empty());
                 }
@@ -232,7 +259,7 @@ final class GitHistory implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             throw asUnusable(e);
         }
-        return files;
+        return new Tree(files, submodules);
     }
 
     byte[] firstBytes(ObjectId blob, int bytesMax) throws IOException {
@@ -256,7 +283,7 @@ final class GitHistory implements AutoCloseable {
             String[] promisors =
                     git.resolve("objects/pack").toFile().list((folder, name) -> name.endsWith(".promisor"));
             if (promisors != null && promisors.length > 0) {
-                return new UnusableException(
+                return new UnusableException.Incomplete(
                         "is a blobless or treeless clone, without its older files:"
                                 + " run git config --unset remote.origin.partialclonefilter in it, and then git fetch --refetch");
             }
@@ -270,8 +297,8 @@ final class GitHistory implements AutoCloseable {
     private long chargeForObject(ObjectId id, long bytesMax) throws IOException {
         long size = reader.getObjectSize(id, ObjectReader.OBJ_ANY);
         if (size > bytesMax) {
-            throw new UnusableException(
-                    "is too large: a file may hold 100 MB, and a commit's message or one folder's list 5 MB");
+            throw new UnusableException.TooLarge(
+                    "has too large a commit: a file may hold 100 MB, and a commit's message or one folder's list 5 MB");
         }
         charge(size);
         return size;

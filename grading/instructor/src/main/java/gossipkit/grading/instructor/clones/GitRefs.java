@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.clones;
 
-import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
+import gossipkit.grading.core.base.PathOrder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,20 +26,29 @@ final class GitRefs {
     private static final int FILE_BYTES_MAX = 5_000_000;
     private static final int BYTES_MAX = 50_000_000;
     private static final Pattern SYMBOLIC_REF = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
-    private static final Pattern PACKED_BRANCH = Pattern.compile("(?m)^(\\p{XDigit}{40}) refs/(?:heads|remotes)/(.+)");
+    private static final Pattern PACKED_REF = Pattern.compile("(?m)^(\\p{XDigit}{40}) (refs/.+)");
+    private static final Pattern SHA_256 = Pattern.compile("(?im)^\\h*objectformat\\h*=\\h*sha256");
+    private static final Pattern ONE_BRANCH = Pattern.compile("(?m)^\\h*fetch\\h*=\\h*\\+?refs/heads/[^*\\s]++$");
 
     /** A line of a reflog begins with two ids. The rest may be a URL with an access token, and is never shown. */
     private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
 
     private static final Pattern BRANCH_NAME = Pattern.compile("refs/(?:heads|remotes)/(.+)");
-    private static final String FORMER_TIP = "no longer on a branch, as after a forced push";
 
     private final Path git;
     private final Map<String, String> refsInTables;
+    /** Only searched for two facts, and never obeyed. */
+    private final String configuration;
+
     private long bytesRead;
 
     GitRefs(Path git) throws IOException {
         this.git = git;
+        configuration = text(git.resolve("config"));
+        if (SHA_256.matcher(configuration).find()) {
+            throw new UnusableException("uses SHA-256, and the kit reads only SHA-1: check out the commit that counts,"
+                    + " and enter its late days as days in --adjust");
+        }
         List<String> names = text(git.resolve("reftable/tables.list")).lines().toList();
         requireAtMost(names.size(), FILES_MAX);
         Reftables tables = new Reftables(this::charge);
@@ -57,18 +67,36 @@ final class GitRefs {
         return !SYMBOLIC_REF.matcher(valueOf("HEAD")).matches();
     }
 
-    ObjectId head() throws IOException {
+    /** The id of what is checked out; empty if that is a branch without a commit. */
+    Optional<String> head() throws IOException {
         String head = valueOf("HEAD");
         Matcher branch = SYMBOLIC_REF.matcher(head);
         if (!branch.matches()) {
-            return ObjectId.fromString(head);
+            return Optional.of(head);
         }
         String ref = branch.group(1);
         Stream<String> packed = text(git.resolve("packed-refs")).lines().filter(line -> line.endsWith(" " + ref));
-        return Stream.concat(valueOf(ref).lines(), packed)
-                .findFirst()
-                .map(line -> ObjectId.fromString(line.split(" ")[0]))
-                .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
+        return Stream.concat(valueOf(ref).lines(), packed).findFirst().map(line -> line.split(" ")[0]);
+    }
+
+    /** Whether the clone was made with {@code --single-branch}, which {@code --depth} implies. */
+    boolean fetchesOneBranch() {
+        return ONE_BRANCH.matcher(configuration).find();
+    }
+
+    /** The id of each branch and tag, by its full name. */
+    SortedMap<String, String> all() throws IOException {
+        SortedMap<String, String> refs = new TreeMap<>();
+        PACKED_REF
+                .matcher(text(git.resolve("packed-refs")))
+                .results()
+                .forEach(line -> refs.put(line.group(2), line.group(1)));
+        for (Path file : filesIn(git.resolve("refs"))) {
+            refs.put(PathOrder.nameIn(git, file), text(file));
+        }
+        refs.putAll(refsInTables);
+        refs.values().removeIf(id -> !ObjectId.isId(id));
+        return refs;
     }
 
     /**
@@ -76,30 +104,19 @@ final class GitRefs {
      * unknown in a clone with reftables.
      */
     Map<String, String> places() throws IOException {
-        Map<String, String> branches = new TreeMap<>();
-        PACKED_BRANCH
-                .matcher(text(git.resolve("packed-refs")))
-                .results()
-                .forEach(line -> branches.put(line.group(2), line.group(1)));
-        for (Path folder : List.of(git.resolve("refs/heads"), git.resolve("refs/remotes"))) {
-            for (Path file : filesIn(folder)) {
-                branches.put(folder.relativize(file).toString().replace('\\', '/'), text(file));
-            }
-        }
-        refsInTables.forEach((name, id) -> {
-            Matcher branch = BRANCH_NAME.matcher(name);
-            if (branch.matches()) {
-                branches.put(branch.group(1), id);
-            }
-        });
         // The keys are strings: forged ObjectIds could all have one hash code, which makes a map slow.
         Map<String, String> places = new LinkedHashMap<>();
-        branches.forEach((name, id) -> addIds(id, "on the branch " + Harmless.name(name), places));
+        all().forEach((name, id) -> {
+            Matcher branch = BRANCH_NAME.matcher(name);
+            if (branch.matches()) {
+                addIds(id, Tips.onBranch(branch.group(1)), places);
+            }
+        });
         // A pull from a URL, which is how RepoBee clones, leaves no remote branch.
         addIds(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
         for (String logs : List.of("logs/refs/heads", "logs/refs/remotes")) {
             for (Path log : filesIn(git.resolve(logs))) {
-                addIds(text(log), FORMER_TIP, places);
+                addIds(text(log), Tips.FORMER_TIP, places);
             }
         }
         requireAtMost(places.size(), IDS_MAX);

@@ -2,9 +2,7 @@ package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.clones.GitHistory.UnusableException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,15 +17,16 @@ final class Snapshot implements Submission.OpenTree {
     private final Commit commit;
     private final SortedMap<String, ObjectId> blobs = new TreeMap<>();
 
-    /** Opens a reader with its own limits, so that other commits cannot use up those of the graded one. */
-    Snapshot(Path gitFolder, Commit commit) throws IOException {
-        this.git = new GitHistory(gitFolder);
+    /** @param git a reader of its own, so that other commits cannot use up the limits of the graded one */
+    Snapshot(GitHistory git, Commit commit) {
+        this.git = git;
         this.commit = commit;
     }
 
     @Override
     public List<String> files() throws IOException {
-        for (Map.Entry<String, Optional<ObjectId>> file : git.filesOf(commit).entrySet()) {
+        for (Map.Entry<String, Optional<ObjectId>> file :
+                git.treeOf(commit).blobs().entrySet()) {
             String path = file.getKey().replace('\\', '/');
             ObjectId blob = file.getValue().orElseThrow(() -> new UnusableException("has a link in place of " + path));
             if (FileKinds.isAuthored(path) && !FileKinds.isLibrary(path, git.sizeOf(blob))) {

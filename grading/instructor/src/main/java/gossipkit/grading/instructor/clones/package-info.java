@@ -1,2 +1,2 @@
-/** Reads submissions that are git clones, and chooses the commit that a batch grades. */
+/** Reads submissions that are git clones, and lists the commits that may count, with their times. */
 package gossipkit.grading.instructor.clones;

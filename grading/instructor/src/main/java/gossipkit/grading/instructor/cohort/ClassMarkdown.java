@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.engine.Fingerprint;
-import gossipkit.grading.gradebook.ListedNotice;
+import gossipkit.grading.gradebook.export.ListedNotice;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
@@ -60,7 +60,7 @@ final class ClassMarkdown {
     private void writeNotices() {
         if (!report.marks().notices().isEmpty()) {
             section("Notices");
-            table("kind", "who", "mark given", "other mark", "what was found", "what to do");
+            table("kind", "who", "mark given", "other mark", "what was found", "what to do", "rule");
             for (ListedNotice one : report.marks().notices()) {
                 String remedy = one.notice().remedy();
                 row(
@@ -69,7 +69,8 @@ final class ClassMarkdown {
                         one.markText(),
                         one.otherMarkText(),
                         code(one.notice().text()),
-                        remedy.isEmpty() ? "" : code(remedy));
+                        remedy.isEmpty() ? "" : code(remedy),
+                        Integer.toString(one.notice().rule().number()));
             }
         }
     }

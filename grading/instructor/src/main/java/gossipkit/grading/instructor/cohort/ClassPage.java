@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.MarkSheet;
+import gossipkit.grading.gradebook.export.MarkSheet;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Share;
 import gossipkit.grading.report.html.Templates;

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkSheet;
+import gossipkit.grading.gradebook.export.MarkSheet;
+import gossipkit.grading.gradebook.export.Problem;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 public record ClassReport(
         Setting setting,
-        List<Gradebook.Problem> attention,
+        List<Problem> attention,
         MarkSheet marks,
         Scores scores,
         List<SharedMistake> shared,
@@ -136,10 +136,10 @@ public record ClassReport(
                 rows);
     }
 
-    private static List<Gradebook.Problem> attention(List<Entry> entries, List<Gradebook.Problem> problems) {
-        List<Gradebook.Problem> ungraded = entries.stream()
+    private static List<Problem> attention(List<Entry> entries, List<Problem> problems) {
+        List<Problem> ungraded = entries.stream()
                 .filter(entry -> !entry.isGraded())
-                .map(entry -> new Gradebook.Problem(entry.name(), entry.whyNoGrade()))
+                .map(entry -> new Problem(entry.name(), entry.whyNoGrade()))
                 .toList();
         // Without a roster, a learner has the name of the submission, and would be listed for it again.
         Set<String> withoutScore = entries.stream()

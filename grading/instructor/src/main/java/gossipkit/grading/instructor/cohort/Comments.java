@@ -1,8 +1,9 @@
 package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.table.Column;
 import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;

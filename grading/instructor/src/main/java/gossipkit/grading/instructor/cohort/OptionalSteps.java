@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.cohort;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.ledger.Notice;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;

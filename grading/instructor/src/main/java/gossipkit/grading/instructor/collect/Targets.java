@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.collect;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.gradebook.handin.FolderNames;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.Teams;
+import gossipkit.grading.gradebook.reading.FolderNames;
 import gossipkit.grading.instructor.clones.CollectedRepository.Owner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,12 +3,13 @@ package gossipkit.grading.instructor.exam;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.ScoreInputs.Input;
+import gossipkit.grading.gradebook.export.ScoreInputs.Input;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.Grade;
@@ -72,6 +73,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
 
     private Optional<Score> scoreOf(Submission submission, OwnTestsReport report) {
         return Optional.of(Score.of(report.score(), OwnTestsText.result(report)))
+                .map(score -> score.withCompiles(report.verdict() != Verdict.NOT_COMPILED))
                 .map(score -> score.withStarter(starters.contains(submission.name())))
                 .filter(any -> report.verdict().hasScore());
     }
@@ -107,7 +109,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
                         () -> gradebook.withhold(name, isPartOfMark ? "tests: " + result : result));
         List<String> feedback = new ArrayList<>(
                 isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
-        gradebook.handIns().noteOn(name).ifPresent(feedback::add);
+        gradebook.noteOn(name).ifPresent(feedback::add);
         new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
                 .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         TestsClassReport.Row row = new TestsClassReport.Row(name, submission.folder(), report);
@@ -119,7 +121,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
     @Override
     public synchronized void finish(OutputFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
-        new TestsClassReport(order, rows, gradebook.sheet()).write(out);
-        gradebook.write(out);
+        new TestsClassReport(order, rows, gradebook.export().sheet()).write(out);
+        gradebook.export().write(out);
     }
 }

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.guard;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.reading.Adjustments;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.mutation.GradedMutants;
 

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.migration;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.nio.charset.Charset;
@@ -32,7 +32,7 @@ final class KeptTables {
 
     static void convert(Path out) {
         for (Path table : CourseFolder.files(out.resolve(OptionsFolder.NAME))) {
-            asLastRead(bytesOf(table), out.resolve(Gradebook.MARKS))
+            asLastRead(bytesOf(table), out.resolve(MarkExport.MARKS))
                     .ifPresent(text -> OutputFolder.writeFile(table, text));
         }
     }

@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.migration;
 
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.ExportRecord;
-import gossipkit.grading.gradebook.ExportRecord.Export;
-import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.ExportRecord.Export;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.Roster;
@@ -27,13 +27,13 @@ final class LastExport {
      * @param assignment the name of the column for the marks
      */
     static List<Export> addedTo(ExportRecord record, Path out, String assignment, String kind) {
-        Roster roster = Roster.of(Table.read(out.resolve(Gradebook.IMPORT), Roster.LAYOUT, warning -> {}));
+        Roster roster = Roster.of(Table.read(out.resolve(MarkExport.IMPORT), Roster.LAYOUT, warning -> {}));
         RosterFormat format = roster.format().orElseThrow();
         List<String> header = format.table().header();
         MarkColumn column = format.column(format.has(Column.text(assignment)) ? assignment : header.getLast());
         // Up to 1.9.0, a row such as "Total" had a line in final.csv.
         List<List<String>> lines =
-                Table.cellsOf(out.resolve(Gradebook.MARKS), "learner", "final", "passed", "remark").stream()
+                Table.cellsOf(out.resolve(MarkExport.MARKS), "learner", "final", "passed", "remark").stream()
                         .filter(line -> !SummaryRow.isLabel(line.get(0))
                                 || !roster.withExactly(line.get(0)).isEmpty())
                         .toList();

@@ -5,10 +5,10 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkFactor;
-import gossipkit.grading.gradebook.MarkRecord;
-import gossipkit.grading.gradebook.RecordedMark;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.export.MarkFactor;
+import gossipkit.grading.gradebook.export.MarkRecord;
+import gossipkit.grading.gradebook.export.RecordedMark;
 import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.OptionsFolder;
@@ -42,7 +42,7 @@ final class LastTables {
     LastTables(Path out, String likelyLab) {
         this.out = out;
         this.gradesFile = out.resolve("grades.csv");
-        this.marksFile = out.resolve(Gradebook.MARKS);
+        this.marksFile = out.resolve(MarkExport.MARKS);
         this.cohort = json("class.json");
         this.report = firstReport().orElse(cohort);
         // An interrupted run for another lab may have replaced reports, but no marks. The name may become a folder's.

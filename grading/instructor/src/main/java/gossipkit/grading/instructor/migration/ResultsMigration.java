@@ -6,14 +6,17 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.gradebook.ExportRecord;
-import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkFactor;
-import gossipkit.grading.gradebook.MarkRecord;
-import gossipkit.grading.gradebook.UploadRecord;
-import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.export.ExportRecord;
+import gossipkit.grading.gradebook.export.MarkExport;
+import gossipkit.grading.gradebook.export.MarkFactor;
+import gossipkit.grading.gradebook.export.MarkRecord;
+import gossipkit.grading.gradebook.export.RecordedMark;
+import gossipkit.grading.gradebook.export.ScoreInputs.Input;
+import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
+import gossipkit.grading.gradebook.reading.Adjustments;
+import gossipkit.grading.gradebook.table.NormalizedWords;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.gradebook.table.TableLayout;
 import gossipkit.grading.instructor.batch.BatchLock;
@@ -24,9 +27,11 @@ import gossipkit.grading.report.marking.MarkingScheme.Work;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +55,7 @@ public final class ResultsMigration {
     private final Work work;
     private final LastTables tables;
     private final OptionsFolder options;
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     private ResultsMigration(Path out, Lab lab, Work work) {
         this.out = out;
@@ -119,7 +124,7 @@ public final class ResultsMigration {
         Optional<MarkRecord> stored = MarkRecord.read(out);
         if (stored.isEmpty() && Files.exists(out.resolve(MarkRecord.FILE))) {
             warnings.add(out.resolve(MarkRecord.FILE) + " cannot be read, so this run compares its marks with "
-                    + Gradebook.MARKS);
+                    + MarkExport.MARKS);
         }
         if (tables.exist() && (stored.isEmpty() || tables.predateMarks())) {
             recoverLastRun(stored);
@@ -127,18 +132,22 @@ public final class ResultsMigration {
         if (Files.notExists(out.resolve(ResultsFormat.FILE))) {
             KeptTables.convert(out);
         }
+        if (ResultsFormat.isOutdated(out)) {
+            recordJunit();
+            keepChoicesAsNotes();
+        }
         recoverMatchedNames();
-        if (uploads.has(Gradebook.IMPORT)
+        if (uploads.has(MarkExport.IMPORT)
                 && (Files.notExists(out.resolve(ExportRecord.FILE)) || tables.predateOptions())) {
             recoverExports(column);
         }
         ResultsFormat.write(out);
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** Without a checksum, nobody can tell whether the instructor has edited the file that the next run replaces. */
     private void keepCopyOfGradebook() {
-        Path gradebook = out.resolve(Gradebook.IMPORT);
+        Path gradebook = out.resolve(MarkExport.IMPORT);
         if (Files.isRegularFile(gradebook) && Files.notExists(options.path().resolve(EARLIER_GRADEBOOK))) {
             new OutputFolder(options.path()).write(EARLIER_GRADEBOOK, copy -> Files.copy(gradebook, copy));
         }
@@ -191,23 +200,57 @@ public final class ResultsMigration {
         keep(OptionsFolder.LAB, List.of(tables.lab()));
     }
 
+    /** Up to format 12, each release ran JUnit 5, and none recorded it. */
+    private void recordJunit() {
+        MarkRecord.read(out).filter(record -> !record.migrated()).ifPresent(record -> {
+            List<RecordedMark> marks = record.marks().stream()
+                    .map(mark -> mark.inputs().getOrDefault(Input.KIT, "").matches("[12]\\..*")
+                            ? mark.with(Input.JUNIT, "5")
+                            : mark)
+                    .toList();
+            if (!marks.equals(record.marks())) {
+                new MarkRecord(record.lab(), false, marks).write(new OutputFolder(out));
+            }
+        });
+    }
+
+    /** Up to format 12, the columns commit and submission of --adjust were ignored, so they may hold notes. */
+    private void keepChoicesAsNotes() {
+        Set<String> before = new LinkedHashSet<>(
+                NormalizedWords.of(options.text(OptionsFolder.NOTES).orElse("")));
+        Set<String> notes = new LinkedHashSet<>(before);
+        withTables(
+                "adjust",
+                adjustLayout(),
+                table -> Adjustments.CHOICES.stream()
+                        .filter(column -> adjustLayout().alternatives().contains(column) && table.indexOf(column) >= 0)
+                        .forEach(column -> notes.add(column.name())));
+        if (!notes.equals(before)) {
+            OutputFolder.writeFile(options.fileOf(OptionsFolder.NOTES), String.join("\n", notes) + "\n");
+        }
+    }
+
+    private TableLayout adjustLayout() {
+        return Adjustments.layout(work == Work.HUNT ? CourseTerms.NONE : lab.terms());
+    }
+
     /** The last run has accepted the kept tables, so none of their names is a typo. */
     private void recoverMatchedNames() {
         if (!options.has(OptionsFolder.MATCHED_NAMES)) {
             UnknownNamePolicy names = new UnknownNamePolicy(warnings::add);
-            addNames("groups", Roster.TEAMS, names);
-            addNames("late", Adjustments.LATE, names);
-            addNames("adjust", Adjustments.layout(work == Work.HUNT ? CourseTerms.NONE : lab.terms()), names);
+            withTables("groups", Roster.TEAMS, names::addFitted);
+            withTables("late", Adjustments.LATE, names::addFitted);
+            withTables("adjust", adjustLayout(), names::addFitted);
             keep(OptionsFolder.MATCHED_NAMES, names.fitted());
         }
     }
 
-    private void addNames(String option, TableLayout layout, UnknownNamePolicy names) {
+    private void withTables(String option, TableLayout layout, Consumer<Table> action) {
         for (String ending : OptionsFolder.TABLE_ENDINGS) {
             Path table = options.path().resolve(option + ending);
             try {
                 if (Files.exists(table)) {
-                    names.addFitted(Table.read(table, layout, warning -> {}));
+                    action.accept(Table.read(table, layout, warning -> {}));
                 }
             } catch (UsageError e) {
                 warnings.add("the names in " + table + " are unknown to this run, because it cannot be read");

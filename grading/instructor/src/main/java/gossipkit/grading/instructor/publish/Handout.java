@@ -104,7 +104,8 @@ public final class Handout {
 
     private static String commitFirst(Path folder, SortedMap<String, byte[]> files) {
         Git git = new Git(folder);
-        git.run("init", "--quiet", "--template=");
+        // The batch reads clones with JGit, which knows no other hash.
+        git.run("init", "--quiet", "--template=", "--object-format=sha1");
         git.addAll(executables(files));
         git.run("commit", "--quiet", "--message", "The exercise, as it was handed out");
         return git.run("rev-parse", "HEAD");

@@ -143,6 +143,12 @@ public final class HandoutRepository {
         }
     }
 
+    /** False for a learner's copy of a template, which an update must visit too. */
+    public boolean isBegunByKit() {
+        return !git.run("rev-list", "--max-parents=0", "--committer=<" + KitVersion.COMMIT_MAIL + ">", "HEAD")
+                .isEmpty();
+    }
+
     /** The kit's last commit, or else the root commit, which has the handout in a repository made from a template. */
     private String findBase() {
         String lastKitCommit = git.run(

@@ -56,7 +56,7 @@ class BatchTest {
 
         BatchResult result = run();
 
-        assertThat(result.gradedNow()).isEqualTo(2);
+        assertThat(result.gradedNow()).hasSize(2);
         assertThat(report("bob", "report.json").replace("\"bob\"", "\"alice\""))
                 .isEqualTo(report("alice", "report.json"))
                 .contains("\"reason\": \"the text was class A {");
@@ -71,11 +71,11 @@ class BatchTest {
         handIn("bob", "his");
         handIn("carol", "hers");
 
-        assertThat(run().gradedNow()).isOne();
+        assertThat(run().gradedNow()).hasSize(1);
 
         assertThat(gradedHere).containsExactly("hers", "his");
         assertThat(report("carol", "report.json")).contains("\"subject\": \"carol\"", "hers");
-        assertThat(run().gradedNow()).isZero();
+        assertThat(run().gradedNow()).isEmpty();
         assertThat(rows()).hasSize(3);
     }
 
@@ -101,9 +101,9 @@ class BatchTest {
         BatchOrder otherSeed = new BatchOrder(Swim.LAB, submissions, out, Seed.of(2), "process", 1, false, false);
         BatchOrder otherIsolation = new BatchOrder(Swim.LAB, submissions, out, Seed.of(1), "none", 1, false, false);
 
-        assertThat(run(otherSeed).gradedNow()).isOne();
-        assertThat(run(otherIsolation).gradedNow()).isOne();
-        assertThat(run().gradedNow()).isZero();
+        assertThat(run(otherSeed).gradedNow()).hasSize(1);
+        assertThat(run(otherIsolation).gradedNow()).hasSize(1);
+        assertThat(run().gradedNow()).isEmpty();
     }
 
     @Test
@@ -121,7 +121,7 @@ class BatchTest {
             Files.writeString(grade, ChecksummedJson.write(name, WireText.read(marked, TimedReport.class)));
         }
 
-        assertThat(run().gradedNow()).isZero();
+        assertThat(run().gradedNow()).isEmpty();
         assertThat(rows()).isEqualTo(before);
     }
 
@@ -153,7 +153,7 @@ class BatchTest {
                 .startsWith("carol,0.0,0.0,")
                 .contains(",NOT_COMPILED,carol,false,not graded: it does not compile: the text was ");
 
-        assertThat(run().gradedNow()).isEqualTo(2);
+        assertThat(run().gradedNow()).hasSize(2);
         assertThat(gradedHere).containsExactly("die", "babble");
     }
 

@@ -37,8 +37,8 @@ class KeptGradesTest {
         run();
         Path file = Files.writeString(kept().get(0), content);
 
-        assertThat(run().gradedNow()).isOne();
-        assertThat(run().gradedNow()).isZero();
+        assertThat(run().gradedNow()).hasSize(1);
+        assertThat(run().gradedNow()).isEmpty();
 
         assertThat(notices).containsExactly(file + " is damaged or was edited: grading ada again");
     }
@@ -61,7 +61,7 @@ class KeptGradesTest {
         run();
         Files.copy(kept().get(0), kept().get(1), StandardCopyOption.REPLACE_EXISTING);
 
-        assertThat(run().gradedNow()).isOne();
+        assertThat(run().gradedNow()).hasSize(1);
         assertThat(notices).hasSize(1);
     }
 
@@ -79,9 +79,9 @@ class KeptGradesTest {
             Files.writeString(Files.move(file, file.resolveSibling(older)), "{\"report\":{\"kit\":\"1.0.0\"}}");
         }
 
-        assertThat(run().gradedNow()).isEqualTo(2);
+        assertThat(run().gradedNow()).hasSize(2);
         handIn("cem", "new");
-        assertThat(run().gradedNow()).isOne();
+        assertThat(run().gradedNow()).hasSize(1);
 
         assertThat(notices)
                 .singleElement()

@@ -50,7 +50,7 @@ class StoppedBatchTest {
         assertNothingIsLeft();
         FakeBatch.release(desk);
         BatchResult result = FakeBatch.run(FakeBatch.order(submissions, out), desk, LocalGraders.LIMIT);
-        assertThat(result.gradedNow()).isOne();
+        assertThat(result.gradedNow()).hasSize(1);
         assertThat(FakeBatch.log(desk)).extracting(line -> line.split(" ")[0]).containsExactly("hers", "wait", "wait");
         assertThat(out.resolve("grades.csv")).content().contains("\r\nalice.java,0.0,", "\r\nbob.java,0.0,");
     }

@@ -15,12 +15,14 @@ import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.DownloadUnpacker;
+import gossipkit.grading.instructor.clones.Clone;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.Score;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -266,6 +268,11 @@ class DownloadsTest {
 
     /** Writes the marks to the folder {@code out} beside the submissions, and returns the screen. */
     static String mark(Lab lab, Path in, String... options) {
+        return mark(lab, in, Instant.EPOCH, options);
+    }
+
+    /** The batch runs at that time. */
+    static String mark(Lab lab, Path in, Instant now, String... options) {
         Path out = in.resolveSibling("out");
         BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
@@ -276,7 +283,8 @@ class DownloadsTest {
                             MarkingScheme.Work.CODE,
                             new KeptOptions(new ResultsFolder(out, MarkingScheme.Work.CODE), lab, notice -> {}),
                             unpacked.folderOf(in),
-                            unpacked);
+                            unpacked,
+                            now);
             opened.keep();
             Gradebook book = opened.gradebook();
             List<Submission> compared = new ArrayList<>();
@@ -284,17 +292,20 @@ class DownloadsTest {
                 compared.addAll(commits);
                 commits.forEach(commit -> enter(commit, lab, book));
             };
-            book.versions().choose(opened.submissions().all(), compare).forEach(one -> enter(one, lab, book));
-            compare.accept(book.otherCode());
-            book.write(new OutputFolder(out));
-            StringBuilder screen = new StringBuilder(opened.submissions().naming() + "\n" + book.summary(out));
+            book.choose(compare).forEach(one -> enter(one, lab, book));
+            book.export().write(new OutputFolder(out));
+            StringBuilder screen = new StringBuilder(
+                    opened.submissions().naming() + "\n" + book.export().summary(out));
             opened.submissions()
                     .all()
-                    .forEach(one -> book.handIns()
-                            .noteOn(one.name())
+                    .forEach(one -> book.noteOn(one.name())
                             .ifPresent(note -> OutputFolder.writeFile(out.resolve(one.folder() + ".note"), note)));
             return screen.append("commits compared: ")
-                    .append(compared.size())
+                    .append(compared.size()
+                            - compared.stream()
+                                    .map(commit -> Clone.submissionOf(commit.name()))
+                                    .distinct()
+                                    .count())
                     .append(".\n")
                     .toString();
         }
@@ -303,6 +314,13 @@ class DownloadsTest {
     private static void enter(Submission one, Lab lab, Gradebook book) {
         try {
             String code = String.join("", one.read(lab).files().values());
+            if (code.contains(StoredScores.TYPO)) {
+                book.enter(
+                        one.name(),
+                        MarkingScheme.Work.CODE,
+                        Score.of(Points.ZERO, "no compile").withCompiles(false));
+                return;
+            }
             String score = code.contains("TODO") ? "" : code.replaceAll("\\D", "");
             book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
         } catch (Ungradable why) {

@@ -13,7 +13,7 @@ import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import gossipkit.grading.report.marking.Score;
 import gossipkit.grading.report.text.ReportMark;

@@ -7,8 +7,8 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.MarkSheet;
-import gossipkit.grading.gradebook.ScoreInputs.Input;
+import gossipkit.grading.gradebook.export.MarkSheet;
+import gossipkit.grading.gradebook.export.ScoreInputs.Input;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.Score;
@@ -92,9 +92,9 @@ final class MarksDesk {
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
         book.enter(EMMY, work, score);
         account = book.accountOf(EMMY).paragraphs();
-        sheet = book.sheet();
-        book.write(new OutputFolder(out("")));
+        sheet = book.export().sheet();
+        book.export().write(new OutputFolder(out("")));
         opened.showChanges(screen::append);
-        return screen + book.summary(out(""));
+        return screen + book.export().summary(out(""));
     }
 }

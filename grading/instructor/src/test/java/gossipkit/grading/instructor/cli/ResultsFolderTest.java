@@ -7,7 +7,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.gradebook.UploadRecord;
+import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -99,7 +99,7 @@ class ReftablesTest {
     void aLinkIsNotFollowed() throws IOException {
         Files.createSymbolicLink(list("1.ref"), git.resolve("other.ref"));
 
-        assertThatThrownBy(() -> new GitHistory(git)).hasMessageContaining("has a link");
+        assertThatThrownBy(() -> new GitHistory(git, List.of())).hasMessageContaining("has a link");
     }
 
     @Test

@@ -231,8 +231,10 @@ class ClassPageTest {
     void theFinalMarkStandsBesideTheScoreAndSorts() throws IOException {
         TestCourse course = new TestCourse(folder, "Name\nEmmy\nKurt\n").handIn("emmy", "kurt");
         course.late("Kurt,2").graded();
-        ClassReport report =
-                new Classes().with("emmy").with("kurt").report(course.book().sheet());
+        ClassReport report = new Classes()
+                .with("emmy")
+                .with("kurt")
+                .report(course.book().export().sheet());
         browser.open(Files.writeString(folder.resolve("late.html"), ClassPage.of(report)));
 
         browser.all(".sortable thead button").get(2).click();

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.cohort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;

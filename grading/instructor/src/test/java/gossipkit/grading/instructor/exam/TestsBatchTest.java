@@ -10,9 +10,8 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.handin.SubmissionDownload;
-import gossipkit.grading.gradebook.marking.Schemes;
-import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.reading.Schemes;
+import gossipkit.grading.gradebook.reading.SubmissionDownload;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
@@ -90,12 +89,8 @@ class TestsBatchTest {
     private int gradedByABatch(Path out, OwnTestsGrader grader, TestsWorker worker) {
         BatchOrder order = new BatchOrder(LAB, folder.resolve("in"), out, HIDDEN, "process", 1, false, false);
         List<Submission> all = Submissions.in(order.folder(), out).all();
-        Gradebook gradebook = new Gradebook(
-                Roster.of(all),
-                Optional.empty(),
-                all,
-                SubmissionDownload.in(order.folder(), Optional.empty()),
-                Schemes.plain(MarkingScheme.Work.TESTS));
+        Gradebook gradebook = Schemes.plainGradebook(
+                SubmissionDownload.in(order.folder(), Optional.empty()), MarkingScheme.Work.TESTS);
         TestsReports reports = new TestsReports(order, grader, gradebook, true);
         try (BatchPipeline pipeline = new BatchPipeline(order, reports, progress -> {}, notice -> {})) {
             BatchResult result = pipeline.run(all, (jobs, answers) -> {
@@ -104,7 +99,7 @@ class TestsBatchTest {
                 }
             });
             pipeline.finish(all);
-            return result.gradedNow();
+            return result.gradedNow().size();
         }
     }
 }

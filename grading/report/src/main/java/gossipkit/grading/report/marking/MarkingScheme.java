@@ -4,12 +4,12 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.marking.LearnerTerms.Correction;
 import gossipkit.grading.report.marking.Mark.Rule;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,14 +62,15 @@ public record MarkingScheme(
 
     /** The mark of a lab's own score, before other parts, lateness and corrections. */
     public static Mark markOf(Lab lab, Score score) {
-        return onTime(lab, Map.of()).mark(work -> score, new LearnerTerms());
+        return onTime(lab, Map.of()).mark(work -> score, MarkTerms.NONE);
     }
 
     /** The final mark of code that is on time, if the mark's other parts have full points. */
     public static Mark markWithFullParts(Lab lab, Score code) {
         Map<String, Integer> parts = lab.terms().parts();
-        LearnerTerms terms = new LearnerTerms();
-        parts.forEach((part, points) -> terms.parts.put(part, new Correction(Points.of(points), "")));
+        Map<String, Correction> full = new HashMap<>();
+        parts.forEach((part, points) -> full.put(part, new Correction(Points.of(points), "")));
+        MarkTerms terms = new MarkTerms(List.of(), full, Optional.empty(), Lateness.NONE);
         return onTime(lab, parts).mark(work -> work == Work.CODE ? code : Score.of(FULL, ""), terms);
     }
 
@@ -92,9 +93,9 @@ public record MarkingScheme(
     }
 
     /** Why a learner who has all scores gets no mark. Learners see this text too. */
-    public Optional<String> whyNoMark(LearnerTerms terms) {
-        if (isTooLate(terms)) {
-            return Optional.of(lateness(terms.lateDays.orElseThrow()) + ", and the course accepts at most "
+    public Optional<String> whyNoMark(MarkTerms terms) {
+        if (isTooLate(terms.lateness())) {
+            return Optional.of(lateness(terms.lateness().days()) + ", and the course accepts at most "
                     + late.maxDays().orElseThrow());
         }
         return missingParts(terms).stream()
@@ -102,36 +103,35 @@ public record MarkingScheme(
                 .map(missing -> "no points are entered yet for " + missing);
     }
 
-    public boolean isTooLate(LearnerTerms terms) {
-        BigDecimal days = terms.lateDays.orElse(BigDecimal.ZERO);
+    public boolean isTooLate(Lateness lateness) {
         return late.maxDays()
-                .filter(most -> days.compareTo(BigDecimal.valueOf(most)) > 0)
+                .filter(most -> lateness.days().compareTo(BigDecimal.valueOf(most)) > 0)
                 .isPresent();
     }
 
-    public List<String> missingParts(LearnerTerms terms) {
+    public List<String> missingParts(MarkTerms terms) {
         return parts.keySet().stream()
-                .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts.containsKey(part))
+                .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts().containsKey(part))
                 .toList();
     }
 
     /** Requires that the instructor has set the mark, or that {@link #whyNoMark} is empty. */
-    public Mark mark(Function<Work, Score> scores, LearnerTerms terms) {
-        return mark(scores, terms, terms.corrections);
+    public Mark mark(Function<Work, Score> scores, MarkTerms terms) {
+        return mark(scores, terms, terms.corrections());
     }
 
     /** What {@link #mark} would be if the instructor had neither added nor deducted points. */
-    public Mark markWithoutCorrections(Function<Work, Score> scores, LearnerTerms terms) {
+    public Mark markWithoutCorrections(Function<Work, Score> scores, MarkTerms terms) {
         return mark(scores, terms, List.of());
     }
 
     /** Computes the mark and its account: the lines that explain the calculation to the learner. */
-    private Mark mark(Function<Work, Score> scores, LearnerTerms terms, List<Correction> corrections) {
+    private Mark mark(Function<Work, Score> scores, MarkTerms terms, List<Correction> corrections) {
         Score score = scores.apply(work);
         List<String> account = new ArrayList<>();
-        if (terms.mark.isPresent()) {
-            account.add("set by your instructor: " + terms.mark.get().reason());
-            return explainedMark(score, terms.mark.get().points(), Optional.empty(), account, Rule.NONE, true);
+        if (terms.mark().isPresent()) {
+            account.add("set by your instructor: " + terms.mark().get().reason());
+            return explainedMark(score, terms.mark().get().points(), Optional.empty(), account, Rule.NONE, true);
         }
         Optional<String> obstacle = obstacleOf(score, corrections);
         Points unlimited = corrections.stream()
@@ -144,7 +144,7 @@ public record MarkingScheme(
             account.add("the limit without a pass does not apply, since your other points make up for the score");
         }
         int linesOfScore = account.size();
-        Points total = earned.minus(penalty(earned, terms, account));
+        Points total = earned.minus(penalty(earned, terms.lateness(), account));
         for (Correction correction : corrections) {
             total = total.plus(correction.points());
             account.add(correction.toString());
@@ -196,7 +196,7 @@ public record MarkingScheme(
         };
     }
 
-    private Points earned(Function<Work, Score> scores, LearnerTerms terms, Rule rule, List<String> account) {
+    private Points earned(Function<Work, Score> scores, MarkTerms terms, Rule rule, List<String> account) {
         if (parts.isEmpty()) {
             Correction counted = counted(scores.apply(work), rule);
             account.add(scores.apply(work).summand() + inParentheses(counted.reason()));
@@ -207,7 +207,7 @@ public record MarkingScheme(
             BigDecimal worth = BigDecimal.valueOf(parts.get(part));
             Correction share = Work.ofPart(part)
                     .map(scored -> shareOf(scores.apply(scored), scored == work ? rule : Rule.NONE, worth))
-                    .orElseGet(() -> terms.parts.get(part));
+                    .orElseGet(() -> terms.parts().get(part));
             account.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
             earned = earned.plus(share.points());
         }
@@ -220,18 +220,19 @@ public record MarkingScheme(
         return new Correction(counted.points().percent(worth), "score " + score.points() + " of 100" + reason);
     }
 
-    private Points penalty(Points earned, LearnerTerms terms, List<String> account) {
-        terms.extension.ifPresent(until -> account.add("extension until " + until + inParentheses(terms.lateReason)));
-        String reason = terms.extension.isEmpty() ? inParentheses(terms.lateReason) : "";
-        if (!terms.isLate()) {
-            if (!reason.isEmpty() || terms.hasAdjustedDays) {
+    private Points penalty(Points earned, Lateness lateness, List<String> account) {
+        lateness.extension()
+                .ifPresent(until -> account.add("extension until " + until + inParentheses(lateness.reason())));
+        String reason = lateness.extension().isEmpty() ? inParentheses(lateness.reason()) : "";
+        if (!lateness.isLate()) {
+            if (!reason.isEmpty() || lateness.isAdjusted()) {
                 account.add("counts as on time" + reason);
             }
             return Points.ZERO;
         }
-        terms.handInTime.ifPresent(
-                time -> account.add("hand-in time: " + time.toLocalDate() + " " + time.toLocalTime()));
-        BigDecimal days = terms.lateDays.orElseThrow();
+        lateness.handInTime()
+                .ifPresent(time -> account.add("hand-in time: " + time.toLocalDate() + " " + time.toLocalTime()));
+        BigDecimal days = lateness.days();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);
         String rate = late.percent() ? ", " + late.perDay() + "% of " + earned + " for each day" : "";

@@ -3,8 +3,9 @@ package gossipkit.grading.report.platform;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.marking.LearnerTerms;
+import gossipkit.grading.report.marking.Lateness;
 import gossipkit.grading.report.marking.Mark;
+import gossipkit.grading.report.marking.MarkTerms;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import gossipkit.grading.report.marking.Score;
@@ -39,8 +40,7 @@ public record UploadMark(Points points, Feedback account) {
                 parts,
                 course.late().orElse(LatePolicy.DEFAULT),
                 MarkingScheme.limitOf(passMark, course));
-        LearnerTerms terms = new LearnerTerms();
-        terms.lateDays = Optional.of(BigDecimal.valueOf(lateDays));
+        MarkTerms terms = MarkTerms.of(Lateness.of(BigDecimal.valueOf(lateDays)));
         Optional<String> refusal = scheme.whyNoMark(terms);
         if (refusal.isPresent()) {
             return new UploadMark(Points.ZERO, new Feedback(List.of("no mark: " + refusal.get())));

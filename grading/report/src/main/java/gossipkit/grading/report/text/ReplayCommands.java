@@ -49,9 +49,14 @@ public record ReplayCommands(KitCommand kit, String subject, Optional<ReplayComm
      * @param place where the instructor has the submission; empty if it has no file or folder of its own
      */
     public static ReplayCommands ofSubmission(String subject, Optional<Path> place) {
+        return ofSubmission(subject, place, "SUBMISSION");
+    }
+
+    /** @param placeholder stands for a place that is unknown, or that only an absolute path names */
+    public static ReplayCommands ofSubmission(String subject, Optional<Path> place, String placeholder) {
         Optional<ReplayCommands> ofInstructor = course().map(course -> new ReplayCommands(
                 KitCommand.IN_FILES.withCourse(relative(course).orElse("COURSE")),
-                place.flatMap(ReplayCommands::relative).orElse("SUBMISSION")));
+                place.flatMap(ReplayCommands::relative).orElse(placeholder)));
         return new ReplayCommands(KitCommand.IN_FILES, subject, ofInstructor);
     }
 

@@ -26,8 +26,16 @@ public final class ReportMark {
                 : QUOTED_CODE.matcher(NotGraded.text(report)).replaceAll("");
         Optional<String> obstacle = graded ? obstacleOf(report) : Optional.of("it could not be graded");
         String summand = "score of the checks: " + report.score();
+        boolean compiles = report.verdict() != Verdict.NOT_COMPILED && report.verdict() != Verdict.NOT_FOUND;
         return new Score(
-                report.score(), report.maxScore(), result, summand, obstacle, graded, report.isUntouchedStarter());
+                report.score(),
+                report.maxScore(),
+                result,
+                summand,
+                obstacle,
+                graded,
+                compiles,
+                report.isUntouchedStarter());
     }
 
     private static Optional<String> obstacleOf(GradeReport report) {

@@ -6,9 +6,11 @@ import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.marking.LearnerTerms.Correction;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MarkingSchemeTest {
 
-    private final LearnerTerms terms = new LearnerTerms();
+    private final Map<String, Correction> parts = new HashMap<>();
+    private final List<Correction> corrections = new ArrayList<>();
+    private BigDecimal lateDays = BigDecimal.ZERO;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -42,9 +46,9 @@ class MarkingSchemeTest {
 
     @Test
     void theLimitComesBeforePartsLatenessAndCorrections() {
-        terms.parts.put("talk", new Correction(Points.of(40), ""));
-        terms.lateDays = Optional.of(BigDecimal.ONE);
-        terms.corrections.add(new Correction(Points.of(3), "tidy"));
+        parts.put("talk", new Correction(Points.of(40), ""));
+        lateDays = BigDecimal.ONE;
+        corrections.add(new Correction(Points.of(3), "tidy"));
 
         Mark mark = mark("parts: {code: 60, talk: 40}", broken(95));
 
@@ -61,8 +65,8 @@ class MarkingSchemeTest {
     @ParameterizedTest
     @CsvSource({"65, 20, 0, 72.0", "65, 10, 8, 70.0", "65, 17, 0, 41.0"})
     void tooFewPointsAreNotLimitedIfTheSumPasses(int code, int talk, int added, String mark) {
-        terms.parts.put("talk", new Correction(Points.of(talk), ""));
-        terms.corrections.add(new Correction(Points.of(added), "tidy"));
+        parts.put("talk", new Correction(Points.of(talk), ""));
+        corrections.add(new Correction(Points.of(added), "tidy"));
 
         assertThat(mark("parts: {code: 80, talk: 20}, maxIfNotPassed: 30", Score.of(Points.of(code), "scored"))
                         .points())
@@ -71,7 +75,7 @@ class MarkingSchemeTest {
 
     @Test
     void latenessDoesNotTriggerTheLimit() {
-        terms.lateDays = Optional.of(BigDecimal.TEN.movePointLeft(1));
+        lateDays = BigDecimal.TEN.movePointLeft(1);
 
         assertThat(mark("maxIfNotPassed: 30", Score.of(Points.of(75), "passed")).points())
                 .isEqualTo(Points.of(65));
@@ -88,7 +92,7 @@ class MarkingSchemeTest {
     @ParameterizedTest
     @CsvSource({"50, false", "0, true"})
     void theStarterCountsAsZeroAndPassesOnlyAPassMarkOfZero(int passMark, boolean passed) {
-        terms.parts.put("talk", new Correction(Points.of(60), ""));
+        parts.put("talk", new Correction(Points.of(60), ""));
         Score starter = Score.of(Points.of(80), "passed").withStarter(true);
 
         Mark mark = mark("parts: {code: 40, talk: 60}, maxIfNotPassed: 100, passMark: " + passMark, starter);
@@ -102,13 +106,17 @@ class MarkingSchemeTest {
         MarkingScheme scheme =
                 new MarkingScheme(Work.TESTS, 70, Map.of(), LatePolicy.DEFAULT, Optional.of(Points.of(20)));
 
-        assertThat(scheme.mark(work -> Score.of(Points.of(60), "some"), terms).points())
+        assertThat(scheme.mark(
+                                work -> Score.of(Points.of(60), "some"),
+                                new MarkTerms(corrections, parts, Optional.empty(), Lateness.of(lateDays)))
+                        .points())
                 .isEqualTo(Points.of(20));
     }
 
     @Test
     void aGraderWithoutSomeTasksJudgesTheShareOfThePoints() {
-        Score visible = new Score(Points.of(50), BigDecimal.valueOf(60), "passed", "50", Optional.empty(), true, false);
+        Score visible =
+                new Score(Points.of(50), BigDecimal.valueOf(60), "passed", "50", Optional.empty(), true, true, false);
 
         assertThat(mark("maxIfNotPassed: 30", visible).points()).isEqualTo(Points.of(50));
         assertThat(mark("maxIfNotPassed: 30, passMark: 90", visible).points()).isEqualTo(Points.of(18));
@@ -122,6 +130,6 @@ class MarkingSchemeTest {
         Lab lab = CourseLabs.of("versions", course);
         Optional<Points> limit = MarkingScheme.limitOf(lab.passMark(), lab.terms());
         return new MarkingScheme(Work.CODE, lab.passMark(), lab.terms().parts(), LatePolicy.DEFAULT, limit)
-                .mark(work -> score, terms);
+                .mark(work -> score, new MarkTerms(corrections, parts, Optional.empty(), Lateness.of(lateDays)));
     }
 }

@@ -1,0 +1,63 @@
+package gossipkit.grading.gradebook.decision;
+
+import gossipkit.grading.gradebook.ledger.History;
+import gossipkit.grading.gradebook.ledger.Rule;
+import gossipkit.grading.gradebook.ledger.Source;
+import gossipkit.grading.gradebook.ledger.Version;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@link Rule#ONE_SUBMISSION}: finds the submission that counts among several of one learner or team. */
+final class SourceChoice {
+
+    private SourceChoice() {}
+
+    /** Just one, unless the instructor has to choose, or there is none. */
+    static List<Source> among(List<Source> all) {
+        if (all.size() < 2 || !all.stream().allMatch(Source::isClone)) {
+            return all;
+        }
+        List<Source> begun = all.stream().filter(SourceChoice::mayHaveWork).toList();
+        if (begun.isEmpty()) {
+            return List.of(all.stream()
+                    .filter(source -> source.history() instanceof History.Commits)
+                    .findFirst()
+                    .orElse(all.getFirst()));
+        }
+        return begun.stream()
+                .filter(main -> begun.stream().allMatch(other -> other == main || hasCodeOf(main, other)))
+                .findFirst()
+                .map(main -> List.of(withVersionsOf(main, begun)))
+                .orElse(begun);
+    }
+
+    private static boolean mayHaveWork(Source source) {
+        return switch (source.history()) {
+            case History.Commits commits -> commits.hasWork();
+            case History.Unusable unusable -> !unusable.isEmpty();
+            case History.Uploads _ -> true;
+        };
+    }
+
+    private static boolean hasCodeOf(Source main, Source other) {
+        return main.history() instanceof History.Commits own
+                && other.history() instanceof History.Commits others
+                && (others.alsoIn().contains(main.name())
+                        || own.newest().handIn().hasCodeOf(others.newest().handIn()));
+    }
+
+    /** The work may have reached another member's repository first, and is in time if it was in time there. */
+    private static Source withVersionsOf(Source main, List<Source> all) {
+        if (!(main.history() instanceof History.Commits own)) {
+            return main;
+        }
+        List<Version> versions = new ArrayList<>(own.versions());
+        for (Source other : all) {
+            if (other != main && other.history() instanceof History.Commits commits) {
+                versions.addAll(commits.versions());
+            }
+        }
+        History pooled = new History.Commits(versions, own.newest(), own.alsoIn(), own.blindSpot());
+        return new Source(main.submission(), main.authors(), main.ownership(), pooled, main.notices());
+    }
+}

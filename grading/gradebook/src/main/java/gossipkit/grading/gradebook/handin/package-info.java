@@ -1,2 +1,0 @@
-/** Finds who has handed in what, when, and for which lab. */
-package gossipkit.grading.gradebook.handin;

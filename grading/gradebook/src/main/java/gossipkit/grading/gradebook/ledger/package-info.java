@@ -1,0 +1,2 @@
+/** The immutable facts that marks are decided from: who handed in what and when, the policy, and the entries. */
+package gossipkit.grading.gradebook.ledger;

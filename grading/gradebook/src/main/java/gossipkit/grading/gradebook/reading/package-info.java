@@ -1,0 +1,2 @@
+/** Reads a download, a roster and the instructor's tables into the ledger. */
+package gossipkit.grading.gradebook.reading;
