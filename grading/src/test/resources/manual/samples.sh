@@ -43,6 +43,10 @@ git init -q clones/ghopper
 commit submissions/ghopper/VersionedRegister.java 2027-03-01T12:00:00Z
 commit "$correct" 2027-03-02T12:00:00Z
 
+for login in abyron ghopper; do
+    git clone -q --bare clones/ghopper "hosted/ds-versions-$login.git"
+done
+
 # With these cached grades, most recipes run no check.
 kit course new course
 kit batch submissions --lab versions --course course

@@ -27,6 +27,14 @@ public record RecordedMark(
         @JsonSetter(contentNulls = Nulls.FAIL) Map<MarkFactor, String> factors,
         @JsonSetter(contentNulls = Nulls.FAIL) Map<Input, String> inputs) {
 
+    /** Converts a stored mark: the releases before 3.0.0 all ran JUnit 5, and did not record it. */
+    public RecordedMark {
+        if (inputs.getOrDefault(Input.KIT, "").matches("[12]\\..*")) {
+            inputs = new TreeMap<>(inputs);
+            inputs.putIfAbsent(Input.JUNIT, "5");
+        }
+    }
+
     static RecordedMark of(
             Roster roster, LearnerResult result, Map<MarkFactor, String> factors, Map<Input, String> inputs) {
         return new RecordedMark(
@@ -41,12 +49,6 @@ public record RecordedMark(
                                 + Rule.cite(result.decision().rules()) + ")"),
                 factors,
                 inputs);
-    }
-
-    public RecordedMark with(Input input, String value) {
-        Map<Input, String> more = new TreeMap<>(inputs);
-        more.put(input, value);
-        return new RecordedMark(key, name, submission, mark, passed, remark, factors, more);
     }
 
     boolean hasMark() {

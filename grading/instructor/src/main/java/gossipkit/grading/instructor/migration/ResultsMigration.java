@@ -10,8 +10,6 @@ import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkFactor;
 import gossipkit.grading.gradebook.export.MarkRecord;
-import gossipkit.grading.gradebook.export.RecordedMark;
-import gossipkit.grading.gradebook.export.ScoreInputs.Input;
 import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
@@ -133,7 +131,6 @@ public final class ResultsMigration {
             KeptTables.convert(out);
         }
         if (ResultsFormat.isOutdated(out)) {
-            recordJunit();
             keepChoicesAsNotes();
         }
         recoverMatchedNames();
@@ -198,20 +195,6 @@ public final class ResultsMigration {
             }
         }
         keep(OptionsFolder.LAB, List.of(tables.lab()));
-    }
-
-    /** Up to format 12, each release ran JUnit 5, and none recorded it. */
-    private void recordJunit() {
-        MarkRecord.read(out).filter(record -> !record.migrated()).ifPresent(record -> {
-            List<RecordedMark> marks = record.marks().stream()
-                    .map(mark -> mark.inputs().getOrDefault(Input.KIT, "").matches("[12]\\..*")
-                            ? mark.with(Input.JUNIT, "5")
-                            : mark)
-                    .toList();
-            if (!marks.equals(record.marks())) {
-                new MarkRecord(record.lab(), false, marks).write(new OutputFolder(out));
-            }
-        });
     }
 
     /** Up to format 12, the columns commit and submission of --adjust were ignored, so they may hold notes. */

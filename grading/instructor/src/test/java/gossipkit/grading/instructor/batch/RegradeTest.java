@@ -23,7 +23,7 @@ class RegradeTest {
     @Test
     void resultsOfANewerFormatAreRefused() {
         Path newer = resultsKilling(3);
-        OutputFolder.writeFile(newer.resolve(ResultsFormat.FILE), "{\"format\": 13}");
+        OutputFolder.writeFile(newer.resolve(ResultsFormat.FILE), "{\"format\": 14}");
 
         assertThatThrownBy(() -> Regrade.changes(resultsKilling(2), newer))
                 .hasMessageContaining("has the results of a newer release");

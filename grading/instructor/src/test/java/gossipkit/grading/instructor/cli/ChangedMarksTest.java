@@ -29,7 +29,7 @@ class ChangedMarksTest {
         assertThat(desk.run(60)).doesNotContain("last run");
         desk.inputs("better", 1);
         assertThat(desk.run(80))
-                .contains("Emmy: 60.0 not passed -> 80.0 passed; the code changed; score: 60.0 -> 80.0\n");
+                .contains("Emmy: 60.0 not passed -> 80.0 passed; the code changed; score: 60.0 -> 80.0; rule 21\n");
         desk.inputs("better", 2);
         assertThat(desk.run(75)).contains("; the seed changed;");
         assertThat(desk.run(75)).contains("differ from the last run: 0");
@@ -50,8 +50,9 @@ class ChangedMarksTest {
         desk.course("passMark: 50, maxIfNotPassed: 10");
 
         assertThat(desk.run(90, "--late-cost=3", desk.table("adjust", "Emmy,-5,style")))
-                .contains("-> 85.0 passed; points in --adjust: none -> -5.0\n");
-        assertThat(desk.run(90, desk.table("late", "Emmy,2"))).contains("-> 79.0 passed; late days: none -> 2\n");
+                .contains("-> 85.0 passed; points in --adjust: none -> -5.0; rule 26\n");
+        assertThat(desk.run(90, desk.table("late", "Emmy,2")))
+                .contains("-> 79.0 passed; late days: none -> 2; rule 19\n");
         assertThat(desk.run(90, "--forget=late-cost")).contains("-> 65.0 passed; cost of a late day: 3 -> 10\n");
         assertThat(desk.run(20, desk.table("adjust", "name,mark,reason~Emmy,55,oral")))
                 .contains("-> 55.0 passed; mark in --adjust: none -> 55.0\n");
@@ -62,7 +63,7 @@ class ChangedMarksTest {
         desk.run(75);
         desk.course("passMark: 80");
 
-        assertThat(desk.run(75)).contains("75.0 passed -> 75.0 not passed; pass mark: 70 -> 80\n");
+        assertThat(desk.run(75)).contains("75.0 passed -> 75.0 not passed; pass mark: 70 -> 80; rule 23\n");
     }
 
     @ParameterizedTest
@@ -77,7 +78,7 @@ class ChangedMarksTest {
         Score broken = Score.of(Points.of(90), "broken").withCause("it breaks a guarantee");
 
         assertThat(desk.run(Work.CODE, broken, desk.table("late", "Emmy," + days)))
-                .contains("Emmy: " + old + " not passed -> " + change + "\n");
+                .contains("Emmy: " + old + " not passed -> " + change + "; rule 23\n");
     }
 
     @Test
@@ -86,7 +87,8 @@ class ChangedMarksTest {
         recordOf190("50.0", false, LATE_DAY + ", \"CAP\": \"50.0\"");
 
         assertThat(desk.run(90, desk.table("late", "Emmy,1")))
-                .contains("-> 80.0 not passed; the limit now applies only to the score of code that does not pass\n");
+                .contains(
+                        "-> 80.0 not passed; the limit now applies only to the score of code that does not pass; rule 23\n");
     }
 
     @Test
@@ -94,7 +96,7 @@ class ChangedMarksTest {
         recordOf190("90.0", true, "");
 
         assertThat(desk.run(Work.CODE, Score.of(Points.of(90), "stubs").withStarter(true)))
-                .contains("Emmy: 90.0 passed -> 0.0 not passed; the untouched starter counts as 0\n");
+                .contains("Emmy: 90.0 passed -> 0.0 not passed; the untouched starter counts as 0; rule 22\n");
     }
 
     /** Replaces the record of a run with one as release 1.9.0 wrote it for a score of 90. */
@@ -158,7 +160,7 @@ class ChangedMarksTest {
         desk.write("out/grades.csv", "name,score,folder\nEmmy_7,90.0,Emmy_7");
         desk.write("out/reports/Emmy_7/report.json", "{\"kit\": \"1.0.0\", \"passed\": true}");
 
-        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; score: 90.0 -> 85.0\n");
+        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; score: 90.0 -> 85.0; rule 21\n");
     }
 
     @Test

@@ -93,7 +93,7 @@ class FinalPassTest {
 
     @Test
     void aRemarkHasTheCompilersMessageWithoutTheQuotedCode() {
-        assertThat(desk.run(Work.CODE, NOT_COMPILED)).contains("A.java:3: ';' expected\n");
+        assertThat(desk.run(Work.CODE, NOT_COMPILED)).contains("A.java:3: ';' expected (rule 21)\n");
     }
 
     @ParameterizedTest

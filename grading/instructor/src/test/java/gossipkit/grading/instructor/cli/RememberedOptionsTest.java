@@ -42,7 +42,7 @@ class RememberedOptionsTest {
     @Test
     void eachOptionOfBatchIsRememberedOrDeclaredAsNot() {
         List<String> declared = new ArrayList<>(KeptOptions.NAMES);
-        declared.remove(OptionsFolder.NOTES);
+        declared.removeAll(List.of(OptionsFolder.NOTES, OptionsFolder.PATTERN));
         declared.addAll(NOT_REMEMBERED.keySet());
         List<OptionSpec> options = Kit.commandLine(Equipment.ofKit())
                 .getSubcommands()

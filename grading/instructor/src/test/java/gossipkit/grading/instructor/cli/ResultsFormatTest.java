@@ -14,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,13 +55,24 @@ class ResultsFormatTest {
 
     @Test
     void aNewerFormatIsRefusedAndItsFolderStaysAsItIs() throws IOException {
-        desk.write("out/" + ResultsFormat.FILE, "{\"format\": 13, \"more\": true}");
+        desk.write("out/" + ResultsFormat.FILE, "{\"format\": 14, \"more\": true}");
 
         assertThatThrownBy(() -> desk.run(60))
                 .isInstanceOf(UsageError.class)
-                .hasMessageContaining("newer release (format 13; this kit reads up to 12): use that release");
+                .hasMessageContaining("newer release (format 14; this kit reads up to 13): use that release");
         assertThat(dealHunt().ending(2)).contains("newer release");
         assertThat(desk.out("").toFile().list()).containsOnly(ResultsFormat.FILE);
+    }
+
+    @Test
+    void aColumnThatFormat12IgnoredStaysANote() {
+        desk.run(80, desk.table("adjust", "name,points,reason~Emmy,-5,style"));
+        desk.write("out/" + ResultsFormat.FILE, "{\"format\": 12}");
+        String table = "name,points,reason,submission\nEmmy,-5,style,the second try\n";
+        List.of("adjust.csv", "out/terms/adjust.csv").forEach(file -> desk.write(file, table));
+
+        assertThat(desk.run(80)).contains("\"submission\" stays a note", "differ from the last run: 0");
+        assertThat(desk.out(ResultsFormat.FILE)).content().contains("13");
     }
 
     @ParameterizedTest
