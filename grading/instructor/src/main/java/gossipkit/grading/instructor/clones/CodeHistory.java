@@ -46,13 +46,25 @@ final class CodeHistory {
     Summary summaryOf(Commit commit) throws IOException {
         if (!byTree.containsKey(commit.tree())) {
             try {
-                CommitTree files = new CommitTree(commit.tree(), git.treeOf(commit));
-                byTree.put(commit.tree(), code.hasher().summaryOf(commit.id().name(), files, code.isReference()));
+                byTree.put(commit.tree(), search(commit));
             } catch (UnusableException.TooLarge reportedIfItIsGraded) {
                 byTree.put(commit.tree(), Summary.UNREADABLE);
             }
         }
         return byTree.get(commit.tree());
+    }
+
+    /** A jar is usually a library and slow to unpack, so jars are opened only if nothing else has the code. */
+    private Summary search(Commit commit) throws IOException {
+        GitHistory.Tree tree = git.treeOf(commit);
+        Summary outsideJars = search(commit, new CommitTree(commit.tree(), tree, /* withJars= */ false));
+        return outsideJars.isBegun() || !outsideJars.hash().equals(GradedCodeHasher.NONE)
+                ? outsideJars
+                : search(commit, new CommitTree(commit.tree(), tree, /* withJars= */ true));
+    }
+
+    private Summary search(Commit commit, CommitTree files) throws IOException {
+        return code.hasher().summaryOf(commit.id().name(), files, code.isReference());
     }
 
     String codeOf(Commit commit) throws IOException {
@@ -171,19 +183,32 @@ final class CodeHistory {
     private final class CommitTree implements SourceTree {
         private final ObjectId id;
         private final SortedMap<String, Optional<ObjectId>> blobs;
+        private final boolean withJars;
 
-        CommitTree(ObjectId id, GitHistory.Tree tree) {
+        CommitTree(ObjectId id, GitHistory.Tree tree, boolean withJars) {
             this.id = id;
             this.blobs = tree.blobs();
+            this.withJars = withJars;
             tree.submodules()
                     .forEach(path -> absentByTree.putIfAbsent(id, "the files of the submodule " + Harmless.name(path)));
         }
 
         @Override
-        public List<String> files() {
-            return blobs.keySet().stream()
-                    .filter(path -> blobs.get(path).isPresent() && FileKinds.isAuthored(path) && !path.endsWith(".jar"))
-                    .toList();
+        public List<String> files() throws IOException {
+            List<String> files = new ArrayList<>();
+            for (String path : blobs.keySet()) {
+                if (blobs.get(path).isPresent() && FileKinds.isAuthored(path) && !isLibrary(path)) {
+                    files.add(path);
+                }
+            }
+            return files;
+        }
+
+        private boolean isLibrary(String path) throws IOException {
+            return path.endsWith(".jar")
+                    && (!withJars
+                            || FileKinds.isLibrary(
+                                    path, git.sizeOf(blobs.get(path).orElseThrow())));
         }
 
         @Override
