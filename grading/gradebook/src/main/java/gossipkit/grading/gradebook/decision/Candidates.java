@@ -58,6 +58,10 @@ final class Candidates {
         this.grades = grades;
         this.known = new ArrayList<>(commits.versions());
         listed().forEach(this::add);
+        commits.versions().stream()
+                .filter(version -> version.is(Standing.REPEATED) && isOfAcceptedDay(version))
+                .filter(this::failsToCompile)
+                .forEach(this::addEarlier);
         if (accepted.stream().anyMatch(one -> one.version.hasWork())) {
             accepted.removeIf(one -> !one.version.hasWork());
         }
@@ -86,8 +90,7 @@ final class Candidates {
 
     private void add(Version last) {
         Candidate candidate = candidateOf(last, last, List.of());
-        boolean isInTime =
-                isAcceptedByDays(candidate) || dayOf(last) <= Math.max(policy.daysAllowed(), wholeGivenDays());
+        boolean isInTime = isAcceptedByDays(candidate) || isOfAcceptedDay(last);
         if (!isInTime || policy.scheme().isTooLate(Lateness.of(candidate.lateDays))) {
             refused.add(candidate);
             return;
@@ -96,6 +99,10 @@ final class Candidates {
         if (failsToCompile(candidate.version)) {
             addEarlier(last);
         }
+    }
+
+    private boolean isOfAcceptedDay(Version version) {
+        return dayOf(version) <= Math.max(policy.daysAllowed(), wholeGivenDays());
     }
 
     /** Goes back to the last version of the day that compiles. Each round of grading asks for twice as many. */

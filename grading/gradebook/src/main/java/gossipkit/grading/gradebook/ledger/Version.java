@@ -44,7 +44,9 @@ public record Version(
         /** It does not count, but the instructor might want it to. */
         ASIDE,
         /** Later commits have replaced it, so it only shows since when its code is there. */
-        REPLACED
+        REPLACED,
+        /** It ends a late day with the code of an earlier candidate, so it matters only if that does not compile. */
+        REPEATED
     }
 
     public String name() {
@@ -73,6 +75,11 @@ public record Version(
     public Version at(LocalDateTime time) {
         HandIn other = new HandIn(handIn.code(), time, handIn.evidence());
         return new Version(other, files, label, reason, content, standing, question, earlier);
+    }
+
+    /** This code, as the last of a later day that has those versions before it. */
+    public Version repeatedAs(HandIn later, Supplier<List<Version>> before) {
+        return new Version(later, files, label, reason, content, Standing.REPEATED, Optional.empty(), before);
     }
 
     @Override

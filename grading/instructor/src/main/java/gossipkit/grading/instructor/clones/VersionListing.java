@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.gradebook.ledger.DueTime;
+import gossipkit.grading.gradebook.ledger.HandIn;
 import gossipkit.grading.gradebook.ledger.History;
 import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.ledger.Rule;
@@ -125,6 +126,10 @@ final class VersionListing {
                 .contains(tip);
         Version version =
                 add(tip, reason + (!isLast ? " without the handout's later code" : hasRivals ? " on its branch" : ""));
+        if (due.lateDays(version.handIn().time()) < day) {
+            HandIn again = timeline.handInOf(tip, version.handIn().code());
+            versions.add(version.repeatedAs(again, EarlierVersions.before(tip, clone)));
+        }
         if (version.is(Standing.DOUBTED)) {
             for (Commit sure : clone.lastBefore(
                     end, commit -> clone.provenance().doubtAbout(commit).isPresent())) {
