@@ -61,9 +61,11 @@ final class EarlierVersions implements Supplier<List<Version>> {
         Timeline timeline = clone.timeline();
         Commit start = clone.git().commit(last.id().name());
         long day = timeline.dayOf(start);
+        // Entered days accept the newest code whenever it came, so the days that are not accepted count as one.
+        long firstDay = query.typedDays().isPresent() && day > query.lastDay() ? query.lastDay() + 1 : day;
         Map<Commit, Instant> times = new HashMap<>();
-        for (Commit commit : clone.git().walk(List.of(start), older -> timeline.dayOf(older) < day)) {
-            if (timeline.dayOf(commit) == day) {
+        for (Commit commit : clone.git().walk(List.of(start), older -> timeline.dayOf(older) < firstDay)) {
+            if (timeline.dayOf(commit) >= firstDay && timeline.dayOf(commit) <= day) {
                 times.put(commit, timeline.timeOf(commit));
             }
         }
