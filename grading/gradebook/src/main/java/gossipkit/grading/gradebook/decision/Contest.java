@@ -261,7 +261,9 @@ final class Contest {
     /** Tells the learner which commit is graded, and why no other is. */
     private String note(Candidate shown, boolean isFinal) {
         boolean hasLateWork = candidates.refused().stream()
-                .anyMatch(one -> one.version().hasWork() && one.listed().is(Standing.CANDIDATE));
+                .filter(one -> one.version().hasWork() && one.listed().is(Standing.CANDIDATE))
+                .anyMatch(
+                        one -> !one.version().handIn().hasCodeOf(shown.version().handIn()));
         return "graded " + shown.label()
                 + (candidates.accepted().size() > 1 && isFinal ? "; no other accepted commit gives a better mark" : "")
                 + (hasLateWork ? "; your later code came too late to count" : "");
