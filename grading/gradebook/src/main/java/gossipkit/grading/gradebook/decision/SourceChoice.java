@@ -1,11 +1,13 @@
 package gossipkit.grading.gradebook.decision;
 
 import gossipkit.grading.gradebook.ledger.History;
+import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.ledger.Rule;
 import gossipkit.grading.gradebook.ledger.Source;
 import gossipkit.grading.gradebook.ledger.Version;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** {@link Rule#ONE_SUBMISSION}: finds the submission that counts among several of one learner or team. */
 final class SourceChoice {
@@ -19,15 +21,16 @@ final class SourceChoice {
         }
         List<Source> begun = all.stream().filter(SourceChoice::mayHaveWork).toList();
         if (begun.isEmpty()) {
-            return List.of(all.stream()
+            Source readable = all.stream()
                     .filter(source -> source.history() instanceof History.Commits)
                     .findFirst()
-                    .orElse(all.getFirst()));
+                    .orElse(all.getFirst());
+            return List.of(pooled(readable, all));
         }
         return begun.stream()
                 .filter(main -> begun.stream().allMatch(other -> other == main || hasCodeOf(main, other)))
                 .findFirst()
-                .map(main -> List.of(withVersionsOf(main, begun)))
+                .map(main -> List.of(pooled(main, all)))
                 .orElse(begun);
     }
 
@@ -46,18 +49,23 @@ final class SourceChoice {
                         || own.newest().handIn().hasCodeOf(others.newest().handIn()));
     }
 
-    /** The work may have reached another member's repository first, and is in time if it was in time there. */
-    private static Source withVersionsOf(Source main, List<Source> all) {
+    /**
+     * The work may have reached another member's repository first, and is in time if it was in time there. Even a
+     * repository that shows no work may hide some.
+     */
+    private static Source pooled(Source main, List<Source> all) {
         if (!(main.history() instanceof History.Commits own)) {
             return main;
         }
         List<Version> versions = new ArrayList<>(own.versions());
+        Optional<Notice> blindSpot = own.blindSpot();
         for (Source other : all) {
             if (other != main && other.history() instanceof History.Commits commits) {
-                versions.addAll(commits.versions());
+                versions.addAll(commits.hasWork() ? commits.versions() : List.of());
+                blindSpot = blindSpot.or(commits::blindSpot);
             }
         }
-        History pooled = new History.Commits(versions, own.newest(), own.alsoIn(), own.blindSpot());
+        History pooled = new History.Commits(versions, own.newest(), own.alsoIn(), blindSpot);
         return new Source(main.submission(), main.authors(), main.ownership(), pooled, main.notices());
     }
 }
