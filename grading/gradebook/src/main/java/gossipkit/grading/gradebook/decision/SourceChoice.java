@@ -37,7 +37,7 @@ final class SourceChoice {
     private static boolean mayHaveWork(Source source) {
         return switch (source.history()) {
             case History.Commits commits -> commits.hasWork();
-            case History.Unusable unusable -> !unusable.isEmpty();
+            case History.Unusable unusable -> !unusable.lacksWork();
             case History.Uploads _ -> true;
         };
     }

@@ -33,7 +33,7 @@ public sealed interface History {
     /**
      * A clone whose commits cannot be used. The files in its folder count, unless the submission has a defect.
      *
-     * @param isEmpty whether the cause is that nobody has committed anything
+     * @param lacksWork whether nothing in it can count: it is empty, or lacks the commit that the instructor has named
      */
-    record Unusable(String cause, boolean isEmpty) implements History {}
+    record Unusable(String cause, boolean lacksWork) implements History {}
 }

@@ -75,7 +75,8 @@ public final class CloneReader {
                     && named.isEmpty()
                     && (policy.deadline().isEmpty()
                             || policy.daysForCommits(authors).isPresent());
-            History history = new History.Unusable(e.getMessage(), e instanceof UnusableException.Empty);
+            boolean lacksWork = e instanceof UnusableException.Empty || e instanceof UnusableException.UnknownName;
+            History history = new History.Unusable(e.getMessage(), lacksWork);
             return new CodeReader.Reading(filesCount ? submission : refusal(submission, e), history, List.of());
         }
     }
@@ -144,8 +145,7 @@ public final class CloneReader {
             return new VersionListing(open.withTips(branch.get())).read(/* looksAside= */ false);
         }
         Commit commit = (byHash.isPresent() ? byHash : open.tips().tagged(name))
-                .orElseThrow(() -> new UnusableException("has no commit, tag or branch \"" + Harmless.name(name)
-                        + "\": correct the column commit in --adjust"));
+                .orElseThrow(() -> new UnusableException.UnknownName(Harmless.name(name)));
         Version version = open.version(commit, "which your instructor has chosen", Standing.CANDIDATE, List::of)
                 .asWork();
         History history = new History.Commits(

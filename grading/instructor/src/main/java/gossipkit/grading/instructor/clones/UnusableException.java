@@ -31,6 +31,15 @@ class UnusableException extends IOException {
         }
     }
 
+    /** What the instructor has named may be in another repository of the team. */
+    static final class UnknownName extends UnusableException {
+        private static final long serialVersionUID = 1L;
+
+        UnknownName(String name) {
+            super("has no commit, tag or branch \"" + name + "\": correct the column commit in --adjust");
+        }
+    }
+
     /** Nobody has committed anything. */
     static final class Empty extends UnusableException {
 
