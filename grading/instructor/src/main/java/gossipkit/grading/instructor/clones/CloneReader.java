@@ -117,13 +117,22 @@ public final class CloneReader {
     }
 
     private CodeReader.Reading readDefault(OpenClone open) throws IOException {
-        CodeReader.Reading read = new VersionListing(open).read(/* looksAside= */ true);
+        try {
+            CodeReader.Reading read = new VersionListing(open).read(/* looksAside= */ true);
+            noteSeen(open, allTipsOf(open));
+            return read;
+        } catch (UnusableException.Empty e) {
+            noteSeen(open, Set.of());
+            throw e;
+        }
+    }
+
+    private void noteSeen(OpenClone open, Set<Commit> tips) throws IOException {
         Clone clone = open.query().repository();
         Instant closed = policy.endOfAcceptedDays(open.due());
         if (clone.collected().isEmpty() && seen.isFirstAfter(closed, clone.name())) {
-            seen.add(clone.name(), closed, open.git().withoutAncestors(allTipsOf(open)));
+            seen.add(clone.name(), closed, open.git().withoutAncestors(tips));
         }
-        return read;
     }
 
     /** The listing has told of branches that cannot be read. */
