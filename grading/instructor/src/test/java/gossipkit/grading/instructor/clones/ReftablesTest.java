@@ -57,7 +57,7 @@ class ReftablesTest {
         });
         GitRefs refs = new GitRefs(git);
 
-        assertThat(refs.head()).isEqualTo(id(4));
+        assertThat(refs.head()).contains(id(4).name());
         assertThat(refs.isDetached()).isFalse();
         assertThat(refs.places())
                 .isEqualTo(Map.of(id(4).name(), "on the branch main", id(3).name(), "on the branch origin/work"));
@@ -119,7 +119,7 @@ class ReftablesTest {
         });
         GitRefs refs = new GitRefs(git);
 
-        assertThat(refs.head()).isEqualTo(id(1));
+        assertThat(refs.head()).contains(id(1).name());
         assertThat(refs.places()).isEmpty();
     }
 
