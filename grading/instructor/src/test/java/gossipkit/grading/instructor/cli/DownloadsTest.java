@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.table.Table;
@@ -296,6 +298,7 @@ class DownloadsTest {
             book.export().write(new OutputFolder(out));
             StringBuilder screen = new StringBuilder(
                     opened.submissions().naming() + "\n" + book.export().summary(out));
+            opened.evidence().forEach(line -> screen.append(line).append('\n'));
             opened.submissions()
                     .all()
                     .forEach(one -> book.noteOn(one.name())
@@ -312,19 +315,34 @@ class DownloadsTest {
     }
 
     private static void enter(Submission one, Lab lab, Gradebook book) {
+        enter(one, lab, book, MarkingScheme.Work.CODE);
+        if (book.scheme().hasTestsPart()) {
+            enter(one, lab, book, MarkingScheme.Work.TESTS);
+        }
+    }
+
+    private static void enter(Submission one, Lab lab, Gradebook book, MarkingScheme.Work work) {
         try {
-            String code = String.join("", one.read(lab).files().values());
-            if (code.contains(StoredScores.TYPO)) {
+            book.enter(one.name(), work, scoreOf(work == MarkingScheme.Work.CODE ? one.read(lab) : one.readTests(lab)));
+        } catch (Ungradable why) {
+            if (why.verdict() == Verdict.NOT_FOUND) {
                 book.enter(
                         one.name(),
-                        MarkingScheme.Work.CODE,
-                        Score.of(Points.ZERO, "no compile").withCompiles(false));
-                return;
+                        work,
+                        Score.of(Points.ZERO, why.reason()).withCompiles(work != MarkingScheme.Work.CODE));
+            } else {
+                book.withhold(one.name(), why.verdict() + " " + why.reason());
             }
-            String score = code.contains("TODO") ? "" : code.replaceAll("\\D", "");
-            book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
-        } catch (Ungradable why) {
-            book.withhold(one.name(), why.verdict() + " " + why.reason());
         }
+    }
+
+    private static Score scoreOf(SubjectSources sources) {
+        String code = String.join("", sources.files().values());
+        if (code.contains(StoredScores.TYPO) || !code.contains("class ")) {
+            return Score.of(Points.ZERO, "no compile").withCompiles(false);
+        }
+        // Real code, such as the reference, has more digits than a score.
+        String digits = code.contains("TODO") ? "" : code.replaceAll("\\D", "");
+        return Score.of(Points.of(digits.length() > 3 ? 100 : Integer.parseInt("0" + digits)), "read");
     }
 }
