@@ -75,7 +75,8 @@ public final class CloneReader {
                     && named.isEmpty()
                     && (policy.deadline().isEmpty()
                             || policy.daysForCommits(authors).isPresent());
-            History history = new History.Unusable(e.getMessage(), e instanceof UnusableException.Empty);
+            boolean lacksWork = e instanceof UnusableException.Empty || e instanceof UnusableException.UnknownName;
+            History history = new History.Unusable(e.getMessage(), lacksWork);
             return new CodeReader.Reading(filesCount ? submission : refusal(submission, e), history, List.of());
         }
     }
@@ -116,13 +117,22 @@ public final class CloneReader {
     }
 
     private CodeReader.Reading readDefault(OpenClone open) throws IOException {
-        CodeReader.Reading read = new VersionListing(open).read(/* looksAside= */ true);
+        try {
+            CodeReader.Reading read = new VersionListing(open).read(/* looksAside= */ true);
+            noteSeen(open, allTipsOf(open));
+            return read;
+        } catch (UnusableException.Empty e) {
+            noteSeen(open, Set.of());
+            throw e;
+        }
+    }
+
+    private void noteSeen(OpenClone open, Set<Commit> tips) throws IOException {
         Clone clone = open.query().repository();
         Instant closed = policy.endOfAcceptedDays(open.due());
         if (clone.collected().isEmpty() && seen.isFirstAfter(closed, clone.name())) {
-            seen.add(clone.name(), closed, open.git().withoutAncestors(allTipsOf(open)));
+            seen.add(clone.name(), closed, open.git().withoutAncestors(tips));
         }
-        return read;
     }
 
     /** The listing has told of branches that cannot be read. */
@@ -144,8 +154,7 @@ public final class CloneReader {
             return new VersionListing(open.withTips(branch.get())).read(/* looksAside= */ false);
         }
         Commit commit = (byHash.isPresent() ? byHash : open.tips().tagged(name))
-                .orElseThrow(() -> new UnusableException("has no commit, tag or branch \"" + Harmless.name(name)
-                        + "\": correct the column commit in --adjust"));
+                .orElseThrow(() -> new UnusableException.UnknownName(Harmless.name(name)));
         Version version = open.version(commit, "which your instructor has chosen", Standing.CANDIDATE, List::of)
                 .asWork();
         History history = new History.Commits(
