@@ -26,7 +26,8 @@ class NewLabIT {
 
     private static final Pattern COPIED =
             Pattern.compile("(?!.*\\btarget/)(pom\\.xml|\\.mvn/.*|(exercise|tests|solution|mutants)/.*)"
-                    + "|grading/(kit|checkout\\.sh)|grading/target/(gossipkit-grading\\.jar|lib/.*)");
+                    + "|grading/(kit|checkout\\.sh|build-inputs\\.txt|jvm/.*)"
+                    + "|grading/target/(gossipkit-grading\\.jar|lib/.*)");
 
     @TempDir
     private Path copy;
