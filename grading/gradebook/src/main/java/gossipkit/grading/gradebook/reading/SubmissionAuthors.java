@@ -189,6 +189,10 @@ public final class SubmissionAuthors {
         if (withOnlineText.contains(learner)) {
             return Optional.of("handed in only online text or a link, which the kit does not grade: ask for a file");
         }
+        if (!origins.collected().isEmpty()) {
+            return Optional.of("collect has brought no repository of theirs into the folder: run it again. To give 0,"
+                    + " enter 0 points in --adjust");
+        }
         return switch (status.state()) {
             case REOPENED -> Optional.of("the attempt was reopened, and there is no new submission yet");
             case DRAFT -> Optional.of("has a draft on the platform, but nothing in the folder is named after them");

@@ -61,6 +61,9 @@ final class Provenance {
                 && !cohort.isByOwner(history.originOf(commit), clone)) {
             return Optional.of(foreign("somebody else committed its code, which is the reference"));
         }
+        if (isCopyOfHandouts(commit)) {
+            return Optional.of(foreign("its code is from a copy of one of your commits, as after a cherry-pick"));
+        }
         if (seenBefore.isPresent()
                 && sourceOf(commit, seenBefore.get()::contains).isEmpty()) {
             return Optional.of(Notice.noMark(
@@ -69,6 +72,13 @@ final class Provenance {
                     ACCEPT + ". If your clones were merely outdated, delete " + SeenCommits.FILE));
         }
         return Optional.empty();
+    }
+
+    /** A copy has another hash, but keeps the author and the second at which it was written. */
+    private boolean isCopyOfHandouts(Commit commit) throws IOException {
+        Set<Signature> authors = cohort.handout().authors();
+        Optional<Commit> copy = sourceOf(commit, older -> authors.contains(older.author()));
+        return copy.isPresent() && authors.contains(history.originOf(copy.get()).author());
     }
 
     private static Notice foreign(String reason) {
