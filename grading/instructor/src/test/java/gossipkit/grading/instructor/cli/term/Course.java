@@ -56,6 +56,10 @@ record Course(
                 turn % 11 % 2 == 1 ? 20 : 0);
     }
 
+    Course withoutEssay() {
+        return new Course(deadline, zone, late, passMark, maxIfNotPassed, 0);
+    }
+
     String settings() {
         String time = Term.format(deadline, essayWorth > 0 ? "yyyy-MM-dd h:mm a" : "yyyy-MM-dd HH:mm");
         StringJoiner keys = new StringJoiner(", ");

@@ -41,8 +41,8 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 
 /**
- * Real repositories. Each upload arrives by a random workflow, and everybody pulls the teacher's solution. Only a partner's
- * rival change may affect a mark.
+ * Real repositories. Each upload arrives by a random workflow, and everybody pulls the teacher's solution. The kit knows the
+ * handout, so only a partner's rival change and a rebase may affect a mark.
  */
 final class GitSite implements Site {
 
@@ -83,20 +83,16 @@ final class GitSite implements Site {
                             .build();
                     ObjectInserter objects = repository.newObjectInserter()) {
                 Committer git = new Committer(objects, term.course.zone(), "Team " + team.number());
-                Committer teacher = new Committer(objects, term.course.zone(), "Teacher");
                 if (line.isEmpty()) {
                     repository.create();
-                    Upload handout = new Upload(term.course.deadline().minusDays(30), Upload.STARTER, "");
-                    PersonIdent author = fromTemplate ? teacher.person(handout.time()) : LearnerClone.KIT;
-                    line.add(teacher.commit(handout.source(), author, author));
+                    line.add(handout(objects, term));
                 }
                 if (line.size() == team.uploads().size()) {
                     line.add(pull(
                             git, push(git, last(line), team), line, team.last().time()));
                 }
                 if (term.publication.isPresent() && !solutionIsPulled) {
-                    Commit solution =
-                            teacher.commit(StoredScores.source(SOLUTION), term.publication.get(), line.get(0));
+                    Commit solution = handoutTip(objects, term);
                     boolean keepsOwnCode = team.last().score() != Upload.STARTER && random.nextBoolean();
                     String source = (keepsOwnCode ? last(line) : solution).source;
                     LocalDateTime time = term.publication.get().plusMinutes(30);
@@ -107,6 +103,23 @@ final class GitSite implements Site {
             OutputFolder.writeFile(clone.resolve(FILE), last(line).source);
         }
         solutionIsPulled = term.publication.isPresent();
+        KnownHandout.write(folder, objects -> handoutTip(objects, term).id);
+    }
+
+    private Commit handout(ObjectInserter objects, Term term) throws IOException {
+        Committer teacher = new Committer(objects, term.course.zone(), "Teacher");
+        Upload starter = new Upload(term.course.deadline().minusDays(30), Upload.STARTER, "");
+        PersonIdent author = fromTemplate ? teacher.person(starter.time()) : LearnerClone.KIT;
+        return teacher.commit(starter.source(), author, author);
+    }
+
+    /** The teacher's solution, once it is published. */
+    private Commit handoutTip(ObjectInserter objects, Term term) throws IOException {
+        Committer teacher = new Committer(objects, term.course.zone(), "Teacher");
+        Commit handout = handout(objects, term);
+        return term.publication.isPresent()
+                ? teacher.commit(StoredScores.source(SOLUTION), term.publication.get(), handout)
+                : handout;
     }
 
     private static String cloneOf(Team team) {
@@ -121,7 +134,7 @@ final class GitSite implements Site {
         return rebased.getOrDefault(team.number(), Set.of());
     }
 
-    /** The scores of the team's commits that a batch has graded beside the one in the report. */
+    /** The scores of the team's commits that a batch has graded. */
     static List<Integer> gradedScores(Team team, Path folder, String screen) throws IOException {
         String prefix = "graded: " + cloneOf(team) + "/";
         List<Integer> scores = new ArrayList<>();
@@ -138,7 +151,7 @@ final class GitSite implements Site {
 
     /** What {@code handout --update} does in each repository from a template: it continues the first commit, and merges. */
     static void update(Path folder) throws IOException, GitAPIException {
-        for (Path clone : PathOrder.list(folder, Files::isDirectory)) {
+        for (Path clone : PathOrder.list(folder, one -> Files.exists(one.resolve(".git")))) {
             try (Git git = Git.open(clone.toFile());
                     ObjectInserter objects = git.getRepository().newObjectInserter()) {
                 List<RevCommit> log = new ArrayList<>();

@@ -15,6 +15,7 @@ import gossipkit.grading.instructor.cli.term.MarkModel.Mark;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
+import gossipkit.grading.instructor.clones.CollectedFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class GitTerm {
 
         /** A notice about something else, such as an unused cell, would not lead the teacher to the work. */
         boolean isListedForACommit() {
-            return remark.matches(".*check: .*(commit|merge).*");
+            return remark.matches((mark.isEmpty() ? "" : ".*check: ") + ".*(commit|merge).*");
         }
     }
 
@@ -85,6 +86,11 @@ final class GitTerm {
                             random,
                             () -> names.get(naming.nextInt(names.size()))));
         }
+        KnownHandout.write(folder.resolve("in"), objects -> LearnerClone.writeHandout(objects, this));
+    }
+
+    void forgetHandout() throws IOException {
+        Files.delete(new CollectedFolder(folder.resolve("in")).handoutRecord());
     }
 
     private List<String> options(List<Cell> cells) throws IOException {
@@ -110,8 +116,10 @@ final class GitTerm {
         Map<Story, Outcome> outcomes = new EnumMap<>(Story.class);
         for (Story story : works.keySet()) {
             List<String> row = rows.get(story.learner);
-            boolean gradedTwice =
-                    screen.lines().anyMatch(line -> line.startsWith("graded: ") && line.contains(story.login));
+            boolean gradedTwice = screen.lines()
+                            .filter(line -> line.startsWith("graded: ") && line.contains(story.login))
+                            .count()
+                    > 1;
             outcomes.put(
                     story,
                     new Outcome(row.get(1), row.get(2), row.get(3), screen.contains(story.learner), gradedTwice));
@@ -143,9 +151,10 @@ final class GitTerm {
         return scores;
     }
 
-    /** The mark for the history that is checked out, or an empty text if there is none. */
+    /** The mark for the history that is checked out, or an empty text if there is none, as where only another branch earns points. */
     String mark(Story story, List<Cell> cells) {
         return markOf(story, works.get(story).checkedOut(), cells)
+                .filter(mark -> mark.tenths() > 0 || !otherWorkGains(story, cells))
                 .map(Mark::points)
                 .orElse("");
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -97,6 +98,11 @@ final class LearnerClone {
             clone.checkOut(head, folder);
             return new Works(head.history, clone.works, clone.rivals);
         }
+    }
+
+    /** Writes the commits of the handout's repository, and returns the one with the answer. */
+    static ObjectId writeHandout(ObjectInserter objects, GitTerm term) {
+        return new LearnerClone(Story.NO_WORK, objects, term, new SplittableRandom(0), () -> "Teacher").update(true).id;
     }
 
     private void checkOut(Commit head, Path folder) {

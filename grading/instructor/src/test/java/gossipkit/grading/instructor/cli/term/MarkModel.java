@@ -43,6 +43,8 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     record Mark(int tenths, boolean passed) {
+        static final Comparator<Mark> ORDER = Comparator.comparing(Mark::tenths).thenComparing(Mark::passed);
+
         String points() {
             return tenths / 10 + "." + tenths % 10;
         }
@@ -87,24 +89,17 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     private boolean gains(Student student, Version one, Version other) {
-        Comparator<Mark> byMark = Comparator.comparing(Mark::tenths).thenComparing(Mark::passed);
-        return byMark.compare(mark(student, one), mark(student, other)) > 0;
+        return Mark.ORDER.compare(mark(student, one), mark(student, other)) > 0;
     }
 
     /** The commits that leave no mark if they would gain. */
     private List<Version> doubted(Student student) {
         Team team = student.team;
-        Optional<Integer> mostDays =
-                team.members().stream().flatMap(member -> member.days.stream()).max(Comparator.naturalOrder());
         NavigableMap<Integer, Version> lastOfDay = new TreeMap<>();
         for (Rebase rebase : team.rebases()) {
             int day = dayOf(team, rebase.written());
-            int dayInGit = dayOf(team, rebase.commit().time());
-            boolean isAcceptedByDays = mostDays.filter(most -> dayInGit <= most
-                            || rebase.commit().score() == team.last().score())
-                    .isPresent();
-            if (day <= daysAllowed() && dayInGit > daysAllowed() && !isAcceptedByDays) {
-                lastOfDay.put(day, new Version(rebase.commit().score(), Math.min(day, student.days.orElse(day))));
+            if (day <= daysAllowed() && day < lateDays(team, rebase.commit()) && student.days.isEmpty()) {
+                lastOfDay.put(day, new Version(rebase.commit().score(), day));
             }
         }
         return Stream.concat(lastOfDay.values().stream(), beyondDays(student).stream())
@@ -137,12 +132,12 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
         return lastOfDay;
     }
 
-    private int daysAllowed() {
+    int daysAllowed() {
         return acceptsLateCommits() ? maxDays() : 0;
     }
 
     /** Work that passes is not limited, even if it owes the pass to another part or to the teacher's points. */
-    private Mark mark(Student student, Version version) {
+    Mark mark(Student student, Version version) {
         int passMark = course.passMark();
         Mark unlimited = mark(student, version, 100);
         boolean passes = unlimited.passed || version.keepsGuarantees() && version.score >= passMark;
@@ -212,6 +207,12 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
         return isFlagged(team) ? List.of() : List.of(new Version(score, 0));
     }
 
+    /** The last accepted day is the last that the policy allows and that does not cost everything. */
+    boolean isAfterLastAcceptedDay(Team team, LocalDateTime time) {
+        int day = dayOf(team, time);
+        return day > daysAllowed() || day * late().perDay() >= 100;
+    }
+
     boolean acceptsLateCommits() {
         return course.late().isPresent() && !flags.contains("--at-deadline");
     }
@@ -235,7 +236,7 @@ record MarkModel(Course course, Evidence evidence, List<String> flags) {
     }
 
     /** The days begun since the due time, or 0 within the grace. */
-    private int dayOf(Team team, LocalDateTime time) {
+    int dayOf(Team team, LocalDateTime time) {
         LocalDateTime minute = time.withSecond(0);
         int days = 0;
         while (minute.isAfter(due(team).plusDays(days))) {

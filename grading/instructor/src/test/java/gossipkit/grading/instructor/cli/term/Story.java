@@ -57,7 +57,6 @@ enum Story {
     ONLY_LATE("Rossi", git -> git.late(git.handout())),
     LATE_BEFORE_OWN_UPDATE("Reyes", git -> git.updateAfter(git.late(git.handout()))),
     TWO_BRANCHES_AND_LATE_MERGE("Rahman", git -> git.mergeRivals(git.draft())),
-    // An answer is the teacher's once several clones have it.
     DRAFT_AND_ANSWER("Sato", git -> git.pull(git.draft(), git.update(true))),
     ONLY_PULLED_ANSWER("Silva", git -> git.update(true)),
     MERGED_ANSWER_WITHOUT_WORK("Tanaka", git -> git.pull(git.otherFile(git.handout()), git.update(true))),

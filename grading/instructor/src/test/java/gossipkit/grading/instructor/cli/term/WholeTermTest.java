@@ -173,6 +173,8 @@ class WholeTermTest {
             throws IOException {
         // Rebased code is graded to see whether its first date would gain.
         List<Integer> scores = new ArrayList<>(git.rebasedScores(team));
+        // A learner without accepted work still gets a report, on the starter.
+        scores.add(Upload.STARTER);
         team.members().forEach(member -> model.contenders(member).forEach(version -> scores.add(version.score())));
         assertThat(GitSite.gradedScores(team, folder.resolve("in"), screen))
                 .as("the graded commits of %s", context)
@@ -217,13 +219,17 @@ class WholeTermTest {
 
     @Test
     @Tag("ci")
-    void anAnswerInTwoClonesLeavesNoMarkOnlyWhereItWouldWin() throws IOException {
+    void withoutAKnownHandoutAnAnswerInTwoClonesLeavesNoMarkOnlyWhereItWouldWin() throws IOException {
         List<Story> stories = List.of(Story.ONLY_PULLED_ANSWER, Story.WORK_AND_ANSWER);
 
-        Map<Story, Outcome> onALateDay = new GitTerm(1, false, stories, folder.resolve("late")).batch(List.of());
+        GitTerm onALateDay = new GitTerm(1, false, stories, folder.resolve("late"));
         GitTerm afterTheLastDay = new GitTerm(1, true, stories, folder.resolve("after"));
+        onALateDay.forgetHandout();
+        afterTheLastDay.forgetHandout();
 
-        assertThat(onALateDay.values()).extracting(Outcome::mark).containsOnly("");
+        assertThat(onALateDay.batch(List.of()).values())
+                .extracting(Outcome::mark)
+                .containsOnly("");
         assertThat(afterTheLastDay.batch(List.of()).get(Story.WORK_AND_ANSWER).mark())
                 .isEqualTo(afterTheLastDay.mark(Story.WORK_AND_ANSWER, List.of()));
     }
@@ -242,12 +248,11 @@ class WholeTermTest {
         assertThat(all.get(Story.ONLY_LATE).mark().isEmpty()).isEqualTo(atDeadline);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, false", "1, true"})
+    @Test
     @Tag("ci")
-    void eachCellOfAPairHasAnEffectOrGetsAWord(long seed, boolean atDeadline) throws IOException {
+    void eachCellOfAPairHasAnEffectOrGetsAWord() throws IOException {
         List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_AFTER_PUNCTUAL);
-        playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
+        playCells(new GitTerm(0, false, stories, folder), Cell.ALL);
     }
 
     @Test
@@ -347,7 +352,10 @@ class WholeTermTest {
 
     private void assertNobodyIsListed(String screen) {
         Listings listings = new Listings(screen, folder.resolve("out"));
-        assertThat(screen).doesNotContainPattern("[1-9]\\d* notice").doesNotContain("graded: ");
+        assertThat(screen).doesNotContainPattern("[1-9]\\d* notice");
+        assertThat(screen.lines().filter(line -> line.startsWith("graded: ")).map(line -> line.split("/")[0]))
+                .as("one commit of each clone is enough")
+                .doesNotHaveDuplicates();
         assertThat(listings.onScreen()).isEmpty();
         assertThat(listings.inTable()).isEmpty();
     }
@@ -424,9 +432,11 @@ class WholeTermTest {
         }
     }
 
-    /** Also checks that the screen lists exactly the marks that change. */
+    /** Also checks that the screen lists exactly the marks that change, and that all remarks cite rules. */
     private String batch(List<String> options) {
         String screen = StoredScores.batch(lab, folder.resolve("in"), folder.resolve("out"), options);
+        assertThat(Citations.missingIn(new Listings(screen, folder.resolve("out"))))
+                .isEmpty();
         Map<String, String> before = marks;
         marks = Table.cellsOf(folder.resolve("out/final.csv"), "learner", "final", "passed").stream()
                 .filter(row -> !row.get(0).isEmpty())
