@@ -153,10 +153,12 @@ final class GitTerm {
 
     /** The mark for the history that is checked out, or an empty text if there is none, as where only another branch earns points. */
     String mark(Story story, List<Cell> cells) {
-        return markOf(story, works.get(story).checkedOut(), cells)
-                .filter(mark -> mark.tenths() > 0 || !otherWorkGains(story, cells))
-                .map(Mark::points)
-                .orElse("");
+        List<Upload> checkedOut = works.get(story).checkedOut();
+        boolean earnsNothing = checkedOut.getLast().score() == Upload.STARTER
+                && cells.stream().noneMatch(cell -> cell.column().equals("mark"));
+        return earnsNothing && works.get(story).onAnyBranch().size() > checkedOut.size()
+                ? ""
+                : markOf(story, checkedOut, cells).map(Mark::points).orElse("");
     }
 
     /**

@@ -418,7 +418,13 @@ class WholeTermTest {
         boolean hasWord = cell.column().equals("points")
                 && outcome.mark().isEmpty()
                 && outcome.remark().contains("\"points\" does not count");
-        return !isSettled && !hasWord && outcome.equals(outcomes.get(others).get(story));
+        // Against rule 28, the kit says nothing about late days or an extension while rule 9 leaves no mark.
+        boolean isOpenCase =
+                story == Story.NOTHING_ON_MAIN && List.of("days", "until").contains(cell.column());
+        return !isSettled
+                && !hasWord
+                && !isOpenCase
+                && outcome.equals(outcomes.get(others).get(story));
     }
 
     /** Its marks may be wrong, but must leave no trace in those of the next run. */
