@@ -189,13 +189,10 @@ final class GitSite implements Site {
             // A rebase keeps the author's date.
             case 1 -> {
                 rebased.computeIfAbsent(team.number(), first -> new TreeSet<>()).add(upload.score());
-                LocalDateTime written = time.minusHours(20);
-                // Against rule 16, the kit overlooks a commit that was first written before the code that it follows.
-                written = notBeforePreviousUpload(written, team);
                 if (isNew) {
-                    team.rebases().add(new Rebase(upload, written));
+                    team.rebases().add(new Rebase(upload, time.minusHours(20)));
                 }
-                yield git.commit(source, written, time, head);
+                yield git.commit(source, time.minusHours(20), time, head);
             }
             // A partner's rival change, which the merge discards.
             case 2 -> {
@@ -210,15 +207,6 @@ final class GitSite implements Site {
             case 3 -> git.commit(source, later, work);
             default -> work;
         };
-    }
-
-    private static LocalDateTime notBeforePreviousUpload(LocalDateTime time, Team team) {
-        return team.uploads().reversed().stream()
-                .skip(1)
-                .map(upload -> upload.time().plusSeconds(1))
-                .filter(time::isBefore)
-                .findFirst()
-                .orElse(time);
     }
 
     /** Merges a line that has changed no code since an earlier head: the handout's, or an idle partner's. */
