@@ -13,6 +13,7 @@ import gossipkit.grading.report.marking.MarkingScheme.Work;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +86,14 @@ final class Candidates {
 
     private Stream<Version> listed() {
         return commits.versions().stream()
-                .filter(version -> version.is(Standing.CANDIDATE) || version.is(Standing.DOUBTED));
+                .filter(version -> EnumSet.of(Standing.CANDIDATE, Standing.CHOSEN, Standing.DOUBTED)
+                        .contains(version.standing()));
     }
 
     private void add(Version last) {
         Candidate candidate = candidateOf(last, last, List.of());
-        boolean isInTime = isAcceptedByDays(candidate) || isOfAcceptedDay(last);
+        boolean isInTime =
+                isAcceptedByDays(candidate) || isOfAcceptedDay(last.is(Standing.CHOSEN) ? candidate.version : last);
         if (!isInTime || policy.scheme().isTooLate(Lateness.of(candidate.lateDays))) {
             refused.add(candidate);
             return;

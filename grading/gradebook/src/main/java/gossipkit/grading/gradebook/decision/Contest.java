@@ -136,15 +136,19 @@ final class Contest {
                 .orElse(true);
     }
 
-    /** It does not matter whose code it is if it earns nothing. */
+    /** It does not matter whose code it is, or since when it is there, if it earns nothing. */
     private Optional<Notice> doubtAbout(Candidate candidate) {
-        return candidate.doubt().filter(doubt -> doubt.rule() != Rule.FOREIGN_CODE || earnsPoints(candidate));
+        return candidate
+                .doubt()
+                .filter(doubt ->
+                        earnsPoints(candidate) || doubt.rule() != Rule.FOREIGN_CODE && doubt.rule() != Rule.TURNED_UP);
     }
 
     private boolean earnsPoints(Candidate candidate) {
-        return grades.scoreOf(candidate.version().name(), policy.scheme().work())
-                .map(score -> score.points().tenths() > 0)
-                .orElse(true);
+        return !policy.late().costsEverything(candidate.lateDays().longValue())
+                && grades.scoreOf(candidate.version().name(), policy.scheme().work())
+                        .map(score -> score.points().tenths() > 0)
+                        .orElse(true);
     }
 
     private boolean isUngraded(Version version) {
@@ -214,8 +218,9 @@ final class Contest {
         long most = byDays ? policy.late().maxDays().orElseThrow() : policy.daysAllowed();
         return Notice.noMark(
                 Rule.TOO_LATE,
-                (entries.commit().isPresent() ? "" : "no commit in time has any work: ") + work.listed() + ", is "
-                        + MarkingScheme.lateness(days) + ", and "
+                (byDays || entries.commit().isPresent() ? "" : "no commit in time has any work: ") + work.listed()
+                        + ", is "
+                        + MarkingScheme.lateness(days) + (byDays ? " by the days that are entered" : "") + ", and "
                         + (most == 0 ? "no late work is accepted" : "the course accepts at most " + most),
                 "to accept it, set until or days in --adjust");
     }
@@ -238,12 +243,19 @@ final class Contest {
             return List.of();
         }
         return commits.versions().stream()
-                .filter(version -> version.is(Standing.ASIDE))
+                .filter(version ->
+                        version.is(Standing.ASIDE) || version.is(Standing.OLDER_ASIDE) && isNewerThanBest(version))
                 .filter(aside ->
                         typedDays.isEmpty() || aside.question().orElseThrow().kind() != Notice.Kind.HAND_IN)
                 .filter(aside -> !policy.scheme().isTooLate(Lateness.of(daysOf(aside))))
                 .filter(aside -> beatsBest(highestMark(daysOf(aside))))
                 .toList();
+    }
+
+    private boolean isNewerThanBest(Version version) {
+        return best.map(one ->
+                        version.handIn().time().isAfter(one.version().handIn().time()))
+                .orElse(true);
     }
 
     private BigDecimal daysOf(Version aside) {

@@ -48,7 +48,7 @@ public final class Decider {
         this.grades = grades;
         entries = facts.author().entries();
         scheme = policy.scheme();
-        sources = SourceChoice.among(facts.sources());
+        sources = SourceChoice.among(facts.sources(), policy);
         source = sources.size() == 1 ? Optional.of(sources.getFirst()) : Optional.empty();
         finding = source.map(this::findingOn)
                 .orElseGet(() -> Finding.of(entries.terms(), Optional.empty(), Optional.empty(), Set.of(), List.of()));

@@ -39,10 +39,14 @@ public record Version(
     public enum Standing {
         /** It counts if the course accepts its day, and it has the best mark. */
         CANDIDATE,
+        /** The instructor has named it. It counts if the course accepts the day since which its code is there. */
+        CHOSEN,
         /** The kit cannot tell whether it is a candidate. If it would win, there is no mark. */
         DOUBTED,
         /** It does not count, but the instructor might want it to. */
         ASIDE,
+        /** It is aside, but older than the last candidate. So it matters only if an earlier one counts instead. */
+        OLDER_ASIDE,
         /** Later commits have replaced it, so it only shows since when its code is there. */
         REPLACED,
         /** It ends a late day with the code of an earlier candidate, so it matters only if that does not compile. */
@@ -59,6 +63,10 @@ public record Version(
 
     public boolean is(Standing some) {
         return standing == some;
+    }
+
+    public Version as(Standing other) {
+        return new Version(handIn, files, label, reason, content, other, question, earlier);
     }
 
     public Version as(Standing other, Notice notice) {

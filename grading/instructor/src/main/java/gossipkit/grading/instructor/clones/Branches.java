@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Searches all branches of a clone for the learner's work, graded or not. */
 final class Branches {
@@ -41,24 +42,24 @@ final class Branches {
         return places.get(commit);
     }
 
-    /** The learner's last code change on any branch before {@code end}; empty if that code has the given hash. */
-    Optional<Commit> newestOtherThan(String hash, Instant end) throws IOException {
-        List<Commit> tipsWithHash = new ArrayList<>();
-        Map<Commit, Instant> others = new LinkedHashMap<>();
+    /** The learner's last change of the code before {@code end}, among the branches that then had such code. */
+    Optional<Commit> newestWhere(Predicate<String> hasHash, Instant end) throws IOException {
+        Map<Commit, Instant> origins = new LinkedHashMap<>();
         for (Commit tip : tipsAt(end)) {
-            if (history.codeOf(tip).equals(hash)) {
-                tipsWithHash.add(tip);
-            } else {
-                others.put(history.originOf(tip), clone.timeline().timeOf(history.originOf(tip)));
+            if (hasHash.test(history.codeOf(tip))) {
+                origins.put(history.originOf(tip), clone.timeline().timeOf(history.originOf(tip)));
             }
         }
-        Optional<Commit> newest = others.keySet().stream().max(Comparator.comparing(others::get));
-        for (Commit tip : newest.isPresent() ? tipsWithHash : List.<Commit>of()) {
-            if (!clone.timeline().timeOf(history.originOf(tip)).isBefore(others.get(newest.get()))) {
-                return Optional.empty();
-            }
-        }
-        return newest;
+        return origins.keySet().stream().max(Comparator.comparing(origins::get));
+    }
+
+    /** Whether the code with that hash was written after that work, and before {@code end}. */
+    boolean isOlderThan(Commit work, String hash, Instant end) throws IOException {
+        Optional<Commit> other = newestWhere(hash::equals, end);
+        return other.isPresent()
+                && !clone.timeline()
+                        .timeOf(other.get())
+                        .isBefore(clone.timeline().timeOf(work));
     }
 
     /** The last commit of each branch before {@code end} if it has work, except ancestors of another such commit. */

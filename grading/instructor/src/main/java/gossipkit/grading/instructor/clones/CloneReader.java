@@ -155,7 +155,7 @@ public final class CloneReader {
         }
         Commit commit = (byHash.isPresent() ? byHash : open.tips().tagged(name))
                 .orElseThrow(() -> new UnusableException.UnknownName(Harmless.name(name)));
-        Version version = open.version(commit, "which your instructor has chosen", Standing.CANDIDATE, List::of)
+        Version version = open.version(commit, "which your instructor has chosen", Standing.CHOSEN, List::of)
                 .asWork();
         History history = new History.Commits(
                 open.withFirstOfCode(version, commit),

@@ -62,12 +62,28 @@ record OpenClone(
 
     /** The last commits of the graded branch before {@code end}, one for each version of the code. */
     List<Commit> lastBefore(Instant end, GitHistory.Condition skipped) throws IOException {
-        List<Commit> last = git.lastWhere(
-                tips.headsFrom(end),
-                commit -> timeline.timeOf(commit).isBefore(end)
-                        && !provenance.isPublished(commit)
-                        && !skipped.test(commit));
+        GitHistory.Condition counts = commit ->
+                timeline.timeOf(commit).isBefore(end) && !provenance.isPublished(commit) && !skipped.test(commit);
+        List<Commit> last = new ArrayList<>();
+        for (Commit head : tips.headsFrom(end)) {
+            List<Commit> ofNewerHeads = List.copyOf(last);
+            for (Commit commit : git.lastWhere(List.of(head), counts)) {
+                if (!last.contains(commit) && !isReplacedByAny(commit, ofNewerHeads)) {
+                    last.add(commit);
+                }
+            }
+        }
         return last.size() > 1 ? history.latestOf(last) : last;
+    }
+
+    /** What a forced push has removed still counts, unless work that was written later has taken its place. */
+    private boolean isReplacedByAny(Commit removed, List<Commit> others) throws IOException {
+        for (Commit other : others) {
+            if (isOwnWork(other) && timeline.timeOf(history.originOf(other)).isAfter(timeline.timeOf(removed))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The commits that the graded branch has, or has had since the due time. */
@@ -102,7 +118,7 @@ record OpenClone(
         return Optional.empty();
     }
 
-    boolean isOwnWork(Commit commit) throws IOException {
+    private boolean isOwnWork(Commit commit) throws IOException {
         return provenance.contentOf(commit) == Content.WORK
                 && provenance.doubtAbout(commit).isEmpty();
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Finds work that is no candidate by its date or its branch, but that the instructor might accept.
@@ -40,7 +41,7 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
                     && !byDay.containsKey(day)
                     && commit.isEdit()
                     && open.history().changesCode(commit)
-                    && open.isOwnWork(commit)
+                    && mayBeOwnWork(commit)
                     && !isAcceptedByDays(commit, newest)) {
                 String reason =
                         "first written on " + open.due().text(commit.author().date());
@@ -54,6 +55,15 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
             }
         }
         return byDay.values();
+    }
+
+    /** A rebased commit is a new one, so it may well have turned up since the last batch. */
+    private boolean mayBeOwnWork(Commit commit) throws IOException {
+        return open.provenance().contentOf(commit) == Version.Content.WORK
+                && open.provenance()
+                        .doubtAbout(commit)
+                        .filter(doubt -> doubt.rule() != Rule.TURNED_UP)
+                        .isEmpty();
     }
 
     private boolean isAcceptedByDays(Commit commit, Commit newest) throws IOException {
@@ -70,19 +80,20 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
         DueTime due = open.due();
         Commit first = candidates.getFirst();
         String inTimeCode = open.timeline().dayOf(first) == 0 ? open.history().codeOf(first) : GradedCodeHasher.NONE;
-        Optional<Commit> inTime = branches.newestOtherThan(inTimeCode, due.end());
+        Optional<Commit> inTime = branches.newestWhere(Predicate.not(inTimeCode::equals), due.end());
         if (inTime.isPresent()) {
-            found.addAll(versionsOf(inTime.get(), branches.placeOf(inTime.get()).orElse("replaced by older code")));
+            String place = branches.placeOf(inTime.get()).orElse("replaced by older code");
+            found.addAll(versionsOf(inTime.get(), place, branches.isOlderThan(inTime.get(), inTimeCode, due.end())));
         }
         Instant end = open.query().typedDays().isPresent()
                 ? Instant.MAX
                 : due.endOfDay(open.query().daysAllowed());
         if (end.isAfter(due.end()) && !open.tips().isDetached()) {
-            Optional<Commit> late = branches.newestOtherThan(open.history().codeOf(newest), end);
-            if (late.isPresent()
-                    && open.timeline().dayOf(late.get()) > 0
-                    && branches.placeOf(late.get()).isPresent()) {
-                found.addAll(versionsOf(late.get(), branches.placeOf(late.get()).get()));
+            String newestCode = open.history().codeOf(newest);
+            Optional<Commit> late = branches.newestWhere(Predicate.not(newestCode::equals), end);
+            Optional<String> place = late.flatMap(branches::placeOf);
+            if (place.isPresent() && open.timeline().dayOf(late.get()) > 0) {
+                found.addAll(versionsOf(late.get(), place.get(), branches.isOlderThan(late.get(), newestCode, end)));
             }
         }
         for (Commit candidate : candidates) {
@@ -93,19 +104,19 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
         return found;
     }
 
-    private List<Version> versionsOf(Commit work, String place) throws IOException {
+    private List<Version> versionsOf(Commit work, String place, boolean isOlder) throws IOException {
         for (Commit candidate : candidates) {
             if (open.history().haveSameCode(candidate, work)
                     && open.timeline().dayOf(candidate) <= open.timeline().dayOf(work)) {
                 return List.of();
             }
         }
-        if (reachedGradedBranchLater(work)) {
+        if (!isOlder && reachedGradedBranchLater(work)) {
             return open.candidate(work, "whose code you merged later", EarlierVersions.before(work, open));
         }
         Version version = plain(work, "");
         return List.of(version.as(
-                Standing.ASIDE,
+                isOlder ? Standing.OLDER_ASIDE : Standing.ASIDE,
                 new Notice(
                         Notice.Kind.OTHER_WORK,
                         version + " does not count, since it is " + place,

@@ -193,7 +193,7 @@ class CollectedClonesTest extends ClonesFixture {
         collectAt(FIRST_LOOK);
         Files.move(pathOf("ann"), pathOf("../deleted"));
 
-        assertThat(mark(COURSE, roster)).contains("no mark for Ann Berg");
+        assertThat(mark(COURSE, roster)).contains("no mark for Ann Berg: collect has brought no repository");
         assertThat(marks()).containsExactly("", "0.0");
         commit("../ann", 100, IN_TIME);
         collectAt(LATER);

@@ -22,6 +22,19 @@ class HandoutCommitsTest extends ClonesFixture {
 
     @Test
     @Tag("weekly")
+    void aCherryPickedAnswerLeavesNoMark() throws Exception {
+        handOut("ann");
+        commit("../handout", 100, EARLY);
+        git("ann", IN_TIME, "fetch");
+        git("ann", IN_TIME, "cherry-pick", "FETCH_HEAD");
+        knowHandout("../handout");
+
+        assertThat(mark(COURSE)).contains("a copy of one of your commits", "(rule 11)");
+        assertThat(marks()).containsExactly("");
+    }
+
+    @Test
+    @Tag("weekly")
     void lateWorkBeforeAnUpdateIsTheLearners() throws Exception {
         handOut("ann", "bob");
         commit("ann", 60, IN_TIME);

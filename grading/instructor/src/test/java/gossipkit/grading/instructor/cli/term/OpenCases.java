@@ -1,17 +1,13 @@
 package gossipkit.grading.instructor.cli.term;
 
-import static gossipkit.grading.instructor.cli.term.Hosted.MAIN;
-import static gossipkit.grading.instructor.cli.term.Hosted.SIDE;
-
 import gossipkit.grading.instructor.cli.term.PushedTerm.Decision;
-import gossipkit.grading.instructor.cli.term.PushedTerm.Looks;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import java.time.LocalDateTime;
 import java.util.List;
 
 /**
- * The cases in which the kit and the manual disagree, for one repository at one batch. Generated terms leave them out.
- * To generate a case again, delete its line in {@link #includeRepository} or {@link #includeDecision}.
+ * The cases that the model has no answer for, in one repository at one batch. Generated terms leave them out. In most,
+ * the kit asks the teacher where the model, which knows what happened, could give a mark.
  */
 final class OpenCases {
 
@@ -36,36 +32,14 @@ final class OpenCases {
         List<Sightings> partners = term.repositoriesOf(student.team).stream()
                 .map(other -> new Sightings(term, other, now))
                 .toList();
-        return isRebasedAfterABatch()
-                || partners.stream().anyMatch(this::isOutdatedButBetter)
-                || partners.stream().anyMatch(this::hasSameCodeInOtherCommits)
-                || isReplacedOnTheSameDay()
-                || hasBranchBeforeALaterCommit()
+        return partners.stream().anyMatch(this::hasSameCodeInOtherCommits)
                 || isDatedBeforeItsParent()
-                || mergesTheSolutionOnALaterDay()
-                || turnsUpAndEarnsNothing();
+                || mergesTheSolutionOnALaterDay();
     }
 
     boolean includeDecision(Decision decision) {
-        return decision instanceof Decision.OfCommit(Revision commit) && hasCodeOfAnEarlierDay(commit)
-                || decision instanceof Decision.OfSubmission(Hosted named) && hasAnotherDueTime(named)
-                || decision instanceof Decision.OfSubmission(Hosted named) && isOneOfAnotherTeamsTwo(named);
-    }
-
-    /** Rules 15 and 16: without looks, a rebase moves code that an earlier batch has seen to a later day. */
-    private boolean isRebasedAfterABatch() {
-        return term.looks == Looks.NONE
-                && seen.commits.stream()
-                        .filter(commit -> dayOf(commit.dates.written()) < dayOf(commit))
-                        .anyMatch(commit -> term.batches.stream()
-                                .filter(commit.dates.committed()::isAfter)
-                                .anyMatch(time -> new Sightings(term, repository, time).has(commit.code)));
-    }
-
-    /** Rule 5: a member's repository that does not count would give a better mark than the one that does. */
-    private boolean isOutdatedButBetter(Sightings partner) {
-        return partner.has(seen.newestCode())
-                && candidates.best(MAIN).gainsOver(new Candidates(term, student, partner).best(MAIN));
+        return decision instanceof Decision.OfSubmission(Hosted named)
+                && (hasAnotherDueTime(named) || isOneOfAnotherTeamsTwo(named));
     }
 
     /** Rule 5: two members have committed the same code independently. */
@@ -74,27 +48,6 @@ final class OpenCases {
                 && seen.commits.stream()
                         .filter(candidates::isWork)
                         .anyMatch(commit -> partner.has(commit.code) && !partner.commits.contains(commit));
-    }
-
-    /** Rule 8: a forced push replaces a commit that a look saw with other code of the same day. */
-    private boolean isReplacedOnTheSameDay() {
-        List<Revision> commits = seen.on(MAIN);
-        return commits.stream()
-                .anyMatch(old -> commits.stream()
-                        .filter(one -> seen.follows(one, old, MAIN) && !one.descendsFrom(old))
-                        .filter(one -> old.history.stream().noneMatch(before -> before.code.equals(one.code)))
-                        .anyMatch(one -> dayOf(one) <= dayOf(old)));
-    }
-
-    /** Rule 9: on the day of work on another branch, the default branch gets a later commit that does not count. */
-    private boolean hasBranchBeforeALaterCommit() {
-        List<Revision> main = seen.on(MAIN);
-        LocalDateTime counted = seen.earliestTimeOf(candidates.best(MAIN).commit().code);
-        return seen.on(SIDE).stream()
-                .filter(work -> !main.contains(work) && !counted.isAfter(seen.timeOf(work)))
-                .anyMatch(work -> main.stream()
-                        .anyMatch(one ->
-                                dayOf(one) == dayOf(work) && !seen.timeOf(one).isBefore(seen.timeOf(work))));
     }
 
     /** Rule 16: both dates of a commit are on an earlier day than its parent. */
@@ -110,24 +63,6 @@ final class OpenCases {
                 && seen.commits.stream()
                         .anyMatch(
                                 commit -> commit.parents.size() > 1 && dayOf(commit) < dayOf(commit.dates.committed()));
-    }
-
-    /** Rule 17: a commit turns up after the last accepted day, and is no better than the starter. */
-    private boolean turnsUpAndEarnsNothing() {
-
-        return term.looks == Looks.NONE
-                && candidates.best(MAIN).mark().tenths() == 0
-                && seen.on(MAIN).stream()
-                        .filter(commit -> candidates.isWork(commit) && candidates.isAccepted(commit))
-                        .anyMatch(commit -> term.batches.stream()
-                                .filter(time -> term.marks.isAfterLastAcceptedDay(student.team, time))
-                                .anyMatch(time -> !repository.at(time).commits().contains(commit)));
-    }
-
-    /** Rules 14 and 15, for a commit that the teacher names. */
-    private boolean hasCodeOfAnEarlierDay(Revision commit) {
-        return seen.commits.stream().anyMatch(other -> other != commit && other.code.equals(commit.code))
-                && dayOf(seen.earliestTimeOf(commit.code)) < dayOf(commit.dates.committed());
     }
 
     /** Rule 18: the owner of a named submission has another due time than the learner. */

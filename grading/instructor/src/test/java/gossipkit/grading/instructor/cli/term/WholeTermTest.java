@@ -80,8 +80,6 @@ class WholeTermTest {
         sites.add(new GitSite(seed, "--at-deadline"));
         return sites.stream()
                 .filter(site -> site.toString().matches(System.getProperty("sites", ".*")))
-                // Against rule 16, the kit gives a mark in this term although a rebased commit would be the best.
-                .filter(site -> seed != 17 || !(site instanceof GitSite))
                 .map(site -> Arguments.of(seed, site));
     }
 
@@ -420,12 +418,12 @@ class WholeTermTest {
         boolean hasWord = cell.column().equals("points")
                 && outcome.mark().isEmpty()
                 && outcome.remark().contains("\"points\" does not count");
-        // Against rule 28, the kit says nothing about late days or an extension while rule 9 leaves no mark.
-        boolean isOpenCase =
+        // While rule 9 leaves no mark, there is none for late days or an extension to have an effect on.
+        boolean lacksMark =
                 story == Story.NOTHING_ON_MAIN && List.of("days", "until").contains(cell.column());
         return !isSettled
                 && !hasWord
-                && !isOpenCase
+                && !lacksMark
                 && outcome.equals(outcomes.get(others).get(story));
     }
 
