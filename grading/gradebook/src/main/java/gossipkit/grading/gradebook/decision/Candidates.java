@@ -87,7 +87,13 @@ final class Candidates {
     private Stream<Version> listed() {
         return commits.versions().stream()
                 .filter(version -> EnumSet.of(Standing.CANDIDATE, Standing.CHOSEN, Standing.DOUBTED)
-                        .contains(version.standing()));
+                        .contains(version.standing()))
+                .filter(version -> !isSettledByDays(version));
+    }
+
+    /** Given days say when the work came, whatever a rebase did to its date. */
+    private boolean isSettledByDays(Version version) {
+        return givenDays.isPresent() && version.question().map(Notice::rule).equals(Optional.of(Rule.REDATED));
     }
 
     private void add(Version last) {

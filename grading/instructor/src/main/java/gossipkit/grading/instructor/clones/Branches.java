@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Searches all branches of a clone for the learner's work, graded or not. */
 final class Branches {
@@ -53,13 +54,14 @@ final class Branches {
         return origins.keySet().stream().max(Comparator.comparing(origins::get));
     }
 
-    /** Whether the code with that hash was written after that work, and before {@code end}. */
+    /** Whether the code with that hash was written after that work, and before {@code end}. A rebase is no writing. */
     boolean isOlderThan(Commit work, String hash, Instant end) throws IOException {
         Optional<Commit> other = newestWhere(hash::equals, end);
         return other.isPresent()
-                && !clone.timeline()
-                        .timeOf(other.get())
-                        .isBefore(clone.timeline().timeOf(work));
+                && Stream.of(
+                                clone.timeline().timeOf(other.get()),
+                                clone.timeline().writtenAt(other.get()))
+                        .noneMatch(clone.timeline().timeOf(work)::isAfter);
     }
 
     /** The last commit of each branch before {@code end} if it has work, except ancestors of another such commit. */

@@ -28,7 +28,7 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
      * {@link Rule#REDATED}: for each accepted day, the last code that was first written then, but that git dates on a
      * later day. Only the instructor can tell a late rebase from late work in an amended commit.
      */
-    Collection<Version> redated(List<Commit> late, Commit newest) throws IOException {
+    Collection<Version> redated(List<Commit> late) throws IOException {
         Timeline timeline = open.timeline();
         Map<Long, Version> byDay = new TreeMap<>();
         for (Commit commit : late.stream()
@@ -41,8 +41,7 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
                     && !byDay.containsKey(day)
                     && commit.isEdit()
                     && open.history().changesCode(commit)
-                    && mayBeOwnWork(commit)
-                    && !isAcceptedByDays(commit, newest)) {
+                    && mayBeOwnWork(commit)) {
                 String reason =
                         "first written on " + open.due().text(commit.author().date());
                 Notice doubt = Notice.noMark(
@@ -64,13 +63,6 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
                         .doubtAbout(commit)
                         .filter(doubt -> doubt.rule() != Rule.TURNED_UP)
                         .isEmpty();
-    }
-
-    private boolean isAcceptedByDays(Commit commit, Commit newest) throws IOException {
-        Optional<Long> days = open.query().typedDays();
-        return days.isPresent()
-                && (open.timeline().dayOf(commit) <= days.get()
-                        || open.history().haveSameCode(commit, newest));
     }
 
     /** {@link Rule#OTHER_BRANCH}: newer work on other branches, and late code that may come from a deleted one. */

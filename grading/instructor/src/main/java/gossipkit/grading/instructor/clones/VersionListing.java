@@ -54,7 +54,7 @@ final class VersionListing {
                 .orElse(clone.tips().head());
         Version newestVersion = add(newest, "the last one");
         OtherWork other = new OtherWork(clone, List.copyOf(listed));
-        versions.addAll(other.redated(late, newest));
+        versions.addAll(other.redated(late));
         if (looksAside) {
             addOtherBranches(other, newest);
         }

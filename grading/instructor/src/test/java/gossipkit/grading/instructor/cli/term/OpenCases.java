@@ -38,8 +38,9 @@ final class OpenCases {
     }
 
     boolean includeDecision(Decision decision) {
-        return decision instanceof Decision.OfSubmission(Hosted named)
-                && (hasAnotherDueTime(named) || isOneOfAnotherTeamsTwo(named));
+        return decision instanceof Decision.OfCommit(Revision commit) && !candidates.isWork(commit)
+                || decision instanceof Decision.OfSubmission(Hosted named)
+                        && (hasAnotherDueTime(named) || isOneOfAnotherTeamsTwo(named));
     }
 
     /** Rule 5: two members have committed the same code independently. */
