@@ -91,9 +91,14 @@ final class Candidates {
                 .filter(version -> !isSettledByDays(version));
     }
 
-    /** Given days say when the work came, whatever a rebase did to its date. */
+    /** If the given days accept the code as git dates it, it does not matter when it was first written. */
     private boolean isSettledByDays(Version version) {
-        return givenDays.isPresent() && version.question().map(Notice::rule).equals(Optional.of(Rule.REDATED));
+        return givenDays.isPresent()
+                && version.question().map(Notice::rule).equals(Optional.of(Rule.REDATED))
+                && commits.versions().stream()
+                        .filter(other -> other.handIn().hasCodeOf(version.handIn()))
+                        .anyMatch(other -> other == commits.newest()
+                                || other.is(Standing.REPLACED) && dayOf(other) <= wholeGivenDays());
     }
 
     private void add(Version last) {

@@ -9,7 +9,6 @@ import gossipkit.grading.gradebook.ledger.Version.Standing;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +27,9 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
      * {@link Rule#REDATED}: for each accepted day, the last code that was first written then, but that git dates on a
      * later day. Only the instructor can tell a late rebase from late work in an amended commit.
      */
-    Collection<Version> redated(List<Commit> late) throws IOException {
+    List<Version> redated(List<Commit> late) throws IOException {
         Timeline timeline = open.timeline();
-        Map<Long, Version> byDay = new TreeMap<>();
+        Map<Long, List<Version>> byDay = new TreeMap<>();
         for (Commit commit : late.stream()
                 .sorted(Comparator.comparing(Commit::order).reversed())
                 .toList()) {
@@ -49,11 +48,13 @@ record OtherWork(OpenClone open, List<Commit> candidates) {
                         "git dates it later, as after a rebase or an amendment, or because it follows a later commit",
                         "enter the commit that counts as commit in --adjust, and " + day
                                 + " as days to accept the earlier date");
+                Version asDated = plain(commit, reason).as(Standing.REPLACED);
                 byDay.put(
-                        day, plain(commit, reason).at(open.due().local(written)).as(Standing.DOUBTED, doubt));
+                        day,
+                        List.of(asDated, asDated.at(open.due().local(written)).as(Standing.DOUBTED, doubt)));
             }
         }
-        return byDay.values();
+        return byDay.values().stream().flatMap(List::stream).toList();
     }
 
     /** A rebased commit is a new one, so it may well have turned up since the last batch. */

@@ -168,6 +168,18 @@ class CloneTimesTest extends ClonesFixture {
 
     @Test
     @Tag("weekly")
+    void aPartnersDaysSettleNoRebaseForTheOther() throws Exception {
+        workOnABranch("otters");
+        git("otters", LATER, "rebase", "--force-rebase", "HEAD", "work");
+        String team = groups("name,group\nann,otters\nbob,otters\n");
+
+        assertThat(mark(STRICT, roster("Name\nann\nbob\n"), team, adjust("name,days\nann,0\n")))
+                .contains("no mark for bob", "(rule 16)");
+        assertThat(marks()).containsExactly("90.0", "");
+    }
+
+    @Test
+    @Tag("weekly")
     void aLateDayEndsByTheClockWhenTheClocksChange() throws Exception {
         commit("ann", 90, "2027-03-28T23:59:00+02:00");
         commit("bob", 90, "2027-03-29T00:00:00+02:00");
