@@ -130,7 +130,7 @@ class ClassPageTest {
                 .extracting(WebElement::getText)
                 .startsWith("Marks and notices", "Submissions", "Scores of the checks", "Shared mistakes");
         assertThat(browser.find(".notices").getText())
-                .isEqualTo("dan\nit does not compile: nothing in dan\nmark given 0.0");
+                .isEqualTo("dan\nit does not compile: nothing in dan (rule 21)\nmark given 0.0");
     }
 
     @Test
