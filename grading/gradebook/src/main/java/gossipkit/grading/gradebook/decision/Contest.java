@@ -227,9 +227,10 @@ final class Contest {
 
     private Optional<Notice> whyUndecided(Candidate candidate) {
         String rival = candidate.label() + ", may give the best mark, but ";
+        String without = best.flatMap(this::markOf).map(mark -> ". Without it, the mark is " + mark.points()).orElse("");
         return doubtAbout(candidate)
-                .map(doubt -> doubt.asNoMark(rival + doubt.text())
-                        .withOtherMark(best.flatMap(this::markOf).map(Mark::points)))
+                .map(doubt -> doubt.asNoMark(rival + doubt.text() + without)
+                        .withOtherMark(markOf(candidate).map(Mark::points)))
                 .or(() -> grades.whyWithheld(candidate.version().name())
                         .map(why -> Notice.noMark(
                                 Rule.UNSEEN_WORK,

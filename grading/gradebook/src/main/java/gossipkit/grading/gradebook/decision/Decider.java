@@ -150,10 +150,25 @@ public final class Decider {
         if (source.isEmpty() || !score.isStarter() && score.points().tenths() > 0) {
             return Optional.empty();
         }
-        boolean isChosen = entries.submission().isPresent() || entries.commit().isPresent();
         return finding.askBeforeZero()
                 .map(question -> question.asNoMark(question.text()))
-                .or(() -> isChosen ? Optional.empty() : facts.wroteIn().map(Decider::wroteElsewhere));
+                .or(() -> uncollected().map(question -> question.asNoMark(question.text())))
+                .or(() -> isChosen() ? Optional.empty() : facts.wroteIn().map(Decider::wroteElsewhere));
+    }
+
+    private boolean isChosen() {
+        return entries.submission().isPresent() || entries.commit().isPresent();
+    }
+
+    /** Nobody can tell a repository that does not exist from one that the instructor may not read. */
+    private Optional<Notice> uncollected() {
+        return facts.uncollected()
+                .filter(_ -> !isChosen() && !scoreOf(scheme.work()).isFull())
+                .map(member -> new Notice(
+                        Notice.Kind.OTHER_WORK,
+                        Rule.UNSEEN_WORK,
+                        "the team's work may be in the repository of " + member + ", which collect has not fetched",
+                        "run collect again, or enter the folder that counts as submission in --adjust"));
     }
 
     private static Notice wroteElsewhere(String repository) {
@@ -194,6 +209,7 @@ public final class Decider {
         notices.addAll(facts.notices());
         notices.addAll(new UnusedEntries(policy, entries, sources).notices(mark, this::scoreOf, finding.terms()));
         if (mark.isPresent()) {
+            uncollected().ifPresent(notices::add);
             Function<Score, Points> finalMark =
                     other -> scheme.mark(work -> work == Work.CODE ? other : scoreOf(work), finding.terms())
                             .points();

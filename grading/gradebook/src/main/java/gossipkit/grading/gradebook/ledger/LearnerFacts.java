@@ -8,10 +8,11 @@ import java.util.Optional;
  *
  * @param sources the submissions that are clearly theirs
  * @param wroteIn somebody else's repository that has a commit by this learner
+ * @param uncollected a member of the team whose repository {@code collect} has never fetched
  * @param notices what the reading has found that changes no mark
  */
 public record LearnerFacts(
-        Author author, List<Source> sources, Absence absence, Optional<String> wroteIn, List<Notice> notices) {
+        Author author, List<Source> sources, Absence absence, Optional<String> wroteIn, Optional<String> uncollected, List<Notice> notices) {
 
     /**
      * What is known of a learner who has no submission.
@@ -25,6 +26,6 @@ public record LearnerFacts(
     /** Even a submission that counts for nobody gets a report, on one of its versions. */
     public static LearnerFacts ofNobody(Source source) {
         Absence none = new Absence(Optional.empty(), false, "");
-        return new LearnerFacts(Author.NOBODY, List.of(source), none, Optional.empty(), List.of());
+        return new LearnerFacts(Author.NOBODY, List.of(source), none, Optional.empty(), Optional.empty(), List.of());
     }
 }

@@ -190,6 +190,7 @@ public final class LedgerReader {
                 own,
                 owners.absenceOf(learner, author.row().status()),
                 code.otherRepositoryOf(learner),
+                owners.uncollectedMemberOf(learner).map(roster::labelOf),
                 notices);
     }
 
@@ -209,12 +210,12 @@ public final class LedgerReader {
         Optional<BigDecimal> days = source.isClone()
                 ? policy.daysForCommits(entries)
                 : entries.days().map(Entries.Days::count);
-        if (days.isEmpty() || records.isEmpty() || entries.commit().isPresent()) {
+        if (days.isEmpty() || records.isEmpty()) {
             return Optional.empty();
         }
         String hash = source.history() instanceof History.Commits commits
                 ? commits.newest().handIn().code()
                 : code.hashOf(source.submission());
-        return records.get().typedDays().add(learner, days.get(), hash);
+        return records.get().typedDays().add(learner, days.get(), entries.commit(), hash);
     }
 }

@@ -68,8 +68,9 @@ public final class SubmissionAuthors {
         submissions.put(one.name(), one);
         matches.put(one.name(), match);
         if (match.isSure()) {
+            boolean isOfMember = isClone(one) && !origins.ofTeams().contains(one.name());
             match.learners().stream()
-                    .flatMap(owner -> isClone(one) ? roster.teams().partnersOf(owner) : Stream.of(owner))
+                    .flatMap(owner -> isOfMember ? roster.teams().partnersOf(owner) : Stream.of(owner))
                     .distinct()
                     .forEach(author -> link(author, one));
         } else {
@@ -177,6 +178,16 @@ public final class SubmissionAuthors {
         return submissionsOf(learner).isEmpty() && unclearSubmissionsOf(learner).isEmpty();
     }
 
+    /** A member of the learner's team whose own repository would count too, but is not in the folder of {@code collect}. */
+    Optional<Learner> uncollectedMemberOf(Learner learner) {
+        List<String> own = submissionsOf(learner).stream().map(Submission::name).toList();
+        boolean hasOnlyMembers = !own.isEmpty() && own.stream().allMatch(name -> origins.collected().containsKey(name) && !origins.ofTeams().contains(name));
+        return roster.teams()
+                .partnersOf(learner)
+                .filter(member -> hasOnlyMembers && own.stream().noneMatch(name -> matches.get(name).learners().contains(member)))
+                .findFirst();
+    }
+
     LearnerFacts.Absence absenceOf(Learner learner, SubmissionStatus status) {
         Optional<String> sign = submissionsOf(learner).isEmpty() ? signOfWork(learner, status) : Optional.empty();
         return new LearnerFacts.Absence(sign, !hasNoFile(learner), hasNoFile(learner) ? teamHint(learner) : "");
@@ -190,8 +201,8 @@ public final class SubmissionAuthors {
             return Optional.of("handed in only online text or a link, which the kit does not grade: ask for a file");
         }
         if (!origins.collected().isEmpty()) {
-            return Optional.of("collect has brought no repository of theirs into the folder: run it again. To give 0,"
-                    + " enter 0 points in --adjust");
+            return Optional.of("the folder of collect has no repository for them as they are on the roster: run collect"
+                    + " with this roster and these teams. To give 0, enter 0 points in --adjust");
         }
         return switch (status.state()) {
             case REOPENED -> Optional.of("the attempt was reopened, and there is no new submission yet");

@@ -21,7 +21,7 @@ final class TypedDaysRecord {
 
     private static final String FILE = "code-with-days.csv";
 
-    /** @param graded the lab and which files the hash covers, such as {@code swim code tests} */
+    /** @param graded the lab and which files the hash covers, such as {@code swim code tests}, and any named commit */
     private record Entry(String graded, String days, String hash) {}
 
     private final String graded;
@@ -45,11 +45,11 @@ final class TypedDaysRecord {
      * Records the code's hash, or returns a notice if the same days were entered for other code. The old hash then
      * stays, so each batch repeats the notice until the instructor changes the days or deletes the line.
      */
-    Optional<Notice> add(Learner learner, BigDecimal days, String hash) {
+    Optional<Notice> add(Learner learner, BigDecimal days, Optional<String> commit, String hash) {
         String key = HandInRecord.keyOf(learner);
-        Entry now = new Entry(graded, days.stripTrailingZeros().toPlainString(), hash);
+        Entry now = new Entry(graded + commit.map(" at "::concat).orElse(""), days.stripTrailingZeros().toPlainString(), hash);
         Entry first = byLearner.merge(
-                key, now, (old, any) -> old.graded.equals(graded) && old.days.equals(now.days) ? old : now);
+                key, now, (old, any) -> old.graded.equals(now.graded) && old.days.equals(now.days) ? old : now);
         return first.equals(now)
                 ? Optional.empty()
                 : Optional.of(new Notice(

@@ -40,9 +40,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Looks into the submissions of a batch for the ledger: which are git clones, and which code each hand-in has. */
 public final class HandInReader {
@@ -119,7 +121,8 @@ public final class HandInReader {
     public Origins origins(Roster roster, Optional<NamePattern> kept) {
         Map<String, NameMatch> collected =
                 roster.format().isPresent() ? CollectedOwners.on(roster, clones.values()) : Map.of();
-        return new Origins(collected, clones.keySet(), kept);
+        Set<String> ofTeams = clones.values().stream().filter(Clone::isOfTeam).map(Clone::name).collect(Collectors.toSet());
+        return new Origins(collected, ofTeams, clones.keySet(), kept);
     }
 
     public Ledger read(SubmissionAuthors owners, Adjustments adjustments) {
@@ -160,16 +163,20 @@ public final class HandInReader {
                 .sorted()
                 .toList();
         if (!looks.isEmpty()) {
-            DueTime due = policy.dueTimeOfCommits(new Authors(List.of()));
-            lines.add("last look of collect: " + due.text(looks.getLast())
-                    + (due.lastMinute().isPresent() && looks.getLast().isBefore(due.end())
-                            ? ", before the deadline"
-                            : ""));
+            lines.add("last look of collect: " + describe(looks.getLast()));
         }
         if (!handout.places().isEmpty()) {
             lines.add("your handout, whose commits never count: " + String.join(", ", handout.places()));
         }
         return lines;
+    }
+
+    private String describe(Instant look) {
+        DueTime due = policy.dueTimeOfCommits(new Authors(List.of()));
+        if (due.lastMinute().isEmpty() || !look.isBefore(policy.endOfAcceptedDays(due))) {
+            return due.text(look);
+        }
+        return due.text(look) + (look.isBefore(due.end()) ? ", before the deadline" : ", while late work could still come");
     }
 
     /** Saves what this batch has seen, for later ones. */

@@ -7,6 +7,7 @@ import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.ledger.Rule;
 import gossipkit.grading.gradebook.ledger.Version;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,15 +17,13 @@ record BlindSpots(OpenClone open) {
 
     private static final String OR_NAME_COMMIT = ", or enter the commit that counts as commit in --adjust";
 
-    /** Stands for what may have been pushed on an accepted day, if {@code collect} has failed since its last look. */
+    /** No run of collect takes this long. */
+    private static final Duration ONE_RUN = Duration.ofHours(1);
+
+    /** Stands for what may have been pushed on an accepted day, if {@code collect} has failed or missed the due time. */
     Optional<Version> unfetched() {
         Clone repository = open.query().repository();
-        Optional<Instant> failure = repository.collected().flatMap(CollectedRepository::failure);
-        if (failure.isEmpty() || open.due().lateDays(lastLook()) > open.query().lastDay()) {
-            return Optional.empty();
-        }
-        String text = "collect could not fetch the repository at " + open.due().text(failure.get());
-        return Optional.of(new Version(
+        return repository.collected().flatMap(this::whyUnfetched).map(text -> new Version(
                 new HandIn(GradedCodeHasher.NONE, open.due().local(lastLook()), HandIn.Evidence.LOOK),
                 repository.submission().named(repository.nameOf("unfetched")).withDefect(text),
                 "work after the last look",
@@ -33,6 +32,28 @@ record BlindSpots(OpenClone open) {
                 Version.Standing.DOUBTED,
                 Optional.of(Notice.noMark(Rule.UNSEEN_WORK, text, "run collect again" + OR_NAME_COMMIT)),
                 List::of));
+    }
+
+    private Optional<String> whyUnfetched(CollectedRepository record) {
+        DueTime due = open.due();
+        if (record.failure().isPresent() && due.lateDays(lastLook()) <= open.query().lastDay()) {
+            return Optional.of("collect could not fetch the repository at " + due.text(record.failure().get()));
+        }
+        return Optional.of("the due time has passed since").filter(_ -> open.query().isPastDue() && lastLook().isBefore(due.end()));
+    }
+
+    /** A repository that appears after the others, or under a new login, has escaped the looks that date theirs. */
+    Optional<Notice> lateFirstLook() {
+        Instant ofOthers = open.query().cohort().firstLook().orElse(Instant.MAX);
+        return open.query()
+                .repository()
+                .firstLook()
+                .filter(look -> look.isAfter(open.due().end()) && look.minus(ONE_RUN).isAfter(ofOthers))
+                .map(look -> new Notice(
+                        Notice.Kind.HAND_IN,
+                        Rule.COMMIT_TIME,
+                        "collect first fetched the repository at " + open.due().text(look) + ", later than others, so nothing confirms its commits' dates",
+                        Notice.ENTER_DAYS));
     }
 
     /**

@@ -37,6 +37,11 @@ public record Clone(Submission submission, Optional<CollectedRepository> collect
         return submission.name();
     }
 
+    /** Whether {@code collect} has fetched it by the name of a team. */
+    public boolean isOfTeam() {
+        return collected.filter(CollectedRepository::isOfTeam).isPresent();
+    }
+
     /** Whether files that are checked out are part of the submission. */
     boolean hasFiles() {
         return collected.isEmpty() && !CloneFolder.isBare(submission);
@@ -61,6 +66,10 @@ public record Clone(Submission submission, Optional<CollectedRepository> collect
 
     Tips tipsIn(GitHistory git) throws IOException {
         return collected.isPresent() ? new LookTips(git, looks()) : new RefTips(git, git.refs(), Optional.empty());
+    }
+
+    Optional<Instant> firstLook() {
+        return looks().stream().findFirst().map(Look::first);
     }
 
     public Optional<Instant> lastLook() {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param typedDays the most late days that the instructor has entered for an author
  * @param codeInFolder the hash of the code that is checked out; empty if only commits count
  * @param seenTips what the clone had when no more work was accepted
+ * @param isPastDue whether the batch runs after the due time, and so is no preview
  */
 record CloneQuery(
         Clone repository,
@@ -19,7 +20,7 @@ record CloneQuery(
         long daysAllowed,
         Optional<Long> typedDays,
         Optional<String> codeInFolder,
-        Optional<List<String>> seenTips) {
+        Optional<List<String>> seenTips, boolean isPastDue) {
 
     long lastDay() {
         return Math.max(daysAllowed, typedDays.orElse(0L));

@@ -16,6 +16,7 @@ import gossipkit.grading.gradebook.reading.CodeReader;
 import gossipkit.grading.gradebook.reading.SubmissionAuthors;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the clones of a batch for the ledger. An unreadable repository affects only its own grade. */
 public final class CloneReader {
@@ -48,7 +50,12 @@ public final class CloneReader {
         this.policy = policy;
         this.code = code;
         this.seen = seen;
-        cohort = new Cohort(owners, new CommitIndex(clones.values(), handout, owners.roster()), handout);
+        Set<String> givenUp = clones.values().stream()
+                .filter(clone -> clone.collected().filter(record -> record.owners().isEmpty()).isPresent())
+                .map(Clone::name)
+                .collect(Collectors.toSet());
+        Optional<Instant> firstLook = clones.values().stream().flatMap(clone -> clone.firstLook().stream()).min(Comparator.naturalOrder());
+        cohort = new Cohort(owners, new CommitIndex(clones.values(), handout, owners.roster()), handout, givenUp, firstLook);
     }
 
     /** A repository that is not the learner's, but has a commit by them. */
@@ -113,7 +120,8 @@ public final class CloneReader {
                 policy.daysAllowed(),
                 typedDays,
                 readsFolder ? Optional.of(own.hasher().hashOf(clone.submission())) : Optional.empty(),
-                needsRecord ? seen.tipsAfter(policy.endOfAcceptedDays(due), clone.name()) : Optional.empty());
+                needsRecord ? seen.tipsAfter(policy.endOfAcceptedDays(due), clone.name()) : Optional.empty(),
+                seen.hasPassed(due.end()));
     }
 
     private CodeReader.Reading readDefault(OpenClone open) throws IOException {

@@ -59,9 +59,13 @@ public final class SeenCommits {
                 .map(Seen::tips);
     }
 
+    boolean hasPassed(Instant time) {
+        return !now.isBefore(time);
+    }
+
     /** Whether this batch is the first since then. */
     boolean isFirstAfter(Instant closed, String clone) {
-        return !now.isBefore(closed) && tipsAfter(closed, clone).isEmpty();
+        return hasPassed(closed) && tipsAfter(closed, clone).isEmpty();
     }
 
     void add(String clone, Instant closed, Collection<Commit> tips) {

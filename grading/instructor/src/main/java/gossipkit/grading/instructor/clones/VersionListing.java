@@ -60,6 +60,9 @@ final class VersionListing {
         }
         BlindSpots blindSpots = new BlindSpots(clone);
         blindSpots.unfetched().ifPresent(versions::add);
+        if (newestVersion.hasWork() && query.typedDays().isEmpty()) {
+            blindSpots.lateFirstLook().ifPresent(notices::add);
+        }
         Version last = uncommitted(newestVersion).orElse(newestVersion);
         History history = new History.Commits(
                 List.copyOf(versions),

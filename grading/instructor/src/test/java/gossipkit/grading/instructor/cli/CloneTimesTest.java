@@ -122,7 +122,7 @@ class CloneTimesTest extends ClonesFixture {
         commit("ann", 60, LATE);
         commit("ann", 90, EARLY);
 
-        assertThat(mark(COURSE)).contains("it follows a later commit", "(other mark: 80.0)");
+        assertThat(mark(COURSE)).contains("it follows a later commit", "Without it, the mark is 80.0");
         assertThat(marks()).containsExactly("");
         mark(COURSE, adjust("name,commit\nann," + head("ann")));
         assertThat(marks()).containsExactly("80.0");
@@ -135,7 +135,7 @@ class CloneTimesTest extends ClonesFixture {
 
         assertThat(mark(COURSE))
                 .contains("of 2027-03-02 00:00 CET, first written on 2027-03-01 23:59:59 CET")
-                .contains("and 0 as days to accept the earlier date (other mark: 80.0) (rule 16)");
+                .contains("Without it, the mark is 80.0", "and 0 as days to accept the earlier date (other mark: 90.0) (rule 16)");
         assertThat(marks()).containsExactly("");
         mark(COURSE, adjust("name,commit\nann," + head("ann")));
         assertThat(marks()).containsExactly("80.0");
@@ -157,7 +157,7 @@ class CloneTimesTest extends ClonesFixture {
 
         assertThat(mark(STRICT))
                 .contains("no mark for ann", "first written on 2027-03-01 23:59:59 CET")
-                .contains("(other mark: 10.0) (rule 16)");
+                .contains("Without it, the mark is 10.0", "(rule 16)");
         assertThat(marks()).containsExactly("", "90.0");
         assertThat(mark(STRICT, adjust("name,until\nann,2027-03-04 11:00\n"))).contains("no notices");
         assertThat(marks()).containsExactly("90.0", "90.0");

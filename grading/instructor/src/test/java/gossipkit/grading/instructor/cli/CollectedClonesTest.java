@@ -193,12 +193,89 @@ class CollectedClonesTest extends ClonesFixture {
         collectAt(FIRST_LOOK);
         Files.move(pathOf("ann"), pathOf("../deleted"));
 
-        assertThat(mark(COURSE, roster)).contains("no mark for Ann Berg: collect has brought no repository");
+        assertThat(mark(COURSE, roster)).contains("no mark for Ann Berg: the folder of collect has no repository for them");
         assertThat(marks()).containsExactly("", "0.0");
         commit("../ann", 100, IN_TIME);
         collectAt(LATER);
         assertThat(mark(COURSE)).contains("no notices");
         assertThat(marks()).containsExactly("90.0", "0.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aBatchAfterTheDueTimeNeedsALookAfterIt() throws Exception {
+        collectAt(EARLY);
+        commit("../ann", 100, IN_TIME);
+
+        assertThat(markAt(LATER, STRICT, roster(ROSTER))).contains("the due time has passed since", "(rule 12)");
+        assertThat(marks()).containsExactly("");
+        collectAt(LATER);
+        assertThat(markAt(LATER, STRICT)).contains("no notices");
+        assertThat(marks()).containsExactly("100.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aMembersRepositoryThatWasNeverFetchedGivesTheTeamNoZero() throws Exception {
+        String roster = roster(ROSTER + "Bob Ek,bob\nCy Fox,cy\nDi Ho,di\n");
+        String teams = groups("name,group\nann,owls\ndi,owls\nbob,elks\ncy,elks\n");
+        handOutTo("../bob");
+        collectAt(FIRST_LOOK);
+
+        assertThat(mark(STRICT, roster, teams))
+                .contains("no mark for Bob Ek: the team's work may be in the repository of Cy Fox")
+                .contains("check Ann Berg: the team's work may be in the repository of Di Ho");
+        assertThat(marks()).containsExactly("60.0", "", "", "60.0");
+        mark(STRICT, adjust("name,submission\nbob,bob\ncy,bob\n"));
+        assertThat(marks()).containsExactly("60.0", "0.0", "0.0", "60.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aLearnerWhoChangesTeamsTakesNoRepositoryAlong() throws Exception {
+        String roster = roster("Name,Login,Group\nAnn Berg,ann,owls\nBob Ek,bob,owls\nCy Fox,cy,elks\n");
+        Files.move(pathOf("../ann"), pathOf("../owls"));
+        handOutTo("../elks");
+        collectAt(FIRST_LOOK, "{team}");
+
+        assertThat(mark(STRICT, roster, groups("name,group\nann,owls\nbob,elks\ncy,elks\n")))
+                .containsPattern("no mark for Bob Ek: .*run collect with this roster and these teams");
+        assertThat(marks()).containsExactly("60.0", "", "0.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aLearnerWithANewNameKeepsTheirRepository() throws Exception {
+        collectAt(FIRST_LOOK);
+
+        assertThat(mark(STRICT, roster("Name,Login\nAndy Lund,ann\n"))).contains("no notices");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aNewLoginIsNoOtherTeamButItsDatesGetANotice() throws Exception {
+        commitAs("Nick <nick@home.example>", "../ann", 90, IN_TIME);
+        collectAt(FIRST_LOOK);
+        Files.move(pathOf("../ann"), pathOf("../berg"));
+        String renamed = roster("Name,Login\nAnn Berg,berg\n");
+        collectAt(LATER);
+
+        assertThat(mark(STRICT, renamed)).containsPattern("check Ann Berg: .*nothing confirms its commits' dates");
+        assertThat(marks()).startsWith("90.0");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aTagThatMovesAfterDaysWereEnteredGetsANotice() throws Exception {
+        git("../ann", EARLY, "tag", "final");
+        collectAt(FIRST_LOOK);
+        assertThat(mark(STRICT, roster(ROSTER), adjust("name,commit,days\nann,final,0"))).contains("no notices");
+        commit("../ann", 100, LATER);
+        git("../ann", LATER, "tag", "-f", "final");
+        collectAt(LATER);
+
+        assertThat(mark(STRICT)).contains("the code has changed since you set days to 0");
     }
 
     private void collectAt(String time) throws InterruptedException {

@@ -23,7 +23,7 @@ class TurnedUpCommitsTest extends ClonesFixture {
         commit("ann", 100, IN_TIME);
 
         for (int run = 0; run < 2; run++) {
-            assertThat(markAt(LATER, STRICT)).contains("it was not in the clone when", "(other mark: 60.0) (rule 17)");
+            assertThat(markAt(LATER, STRICT)).contains("it was not in the clone when", "Without it, the mark is 60.0", "(rule 17)");
             assertThat(marks()).containsExactly("");
         }
         assertThat(markAt(LATER, STRICT, adjust("name,commit\nann," + head("ann"))))
@@ -59,7 +59,7 @@ class TurnedUpCommitsTest extends ClonesFixture {
                 .contains("no notices");
         assertThat(marks()).containsExactly("80.0");
         commit("ann", 100, LATE);
-        assertThat(markAt(LATER, STRICT)).contains("(other mark: 80.0) (rule 17)");
+        assertThat(markAt(LATER, STRICT)).contains("Without it, the mark is 80.0", "(rule 17)");
     }
 
     @Test
