@@ -189,7 +189,7 @@ public final class TestCourse {
                                     facts.sources(),
                                     facts.absence(),
                                     facts.wroteIn(),
-facts.uncollected(),
+                                    facts.uncollected(),
                                     Stream.concat(facts.notices().stream(), noticesOfFirst.stream())
                                             .toList()));
             book = new Gradebook(ledger, Optional.of(importFile));

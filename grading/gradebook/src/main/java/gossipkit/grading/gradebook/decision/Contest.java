@@ -227,7 +227,9 @@ final class Contest {
 
     private Optional<Notice> whyUndecided(Candidate candidate) {
         String rival = candidate.label() + ", may give the best mark, but ";
-        String without = best.flatMap(this::markOf).map(mark -> ". Without it, the mark is " + mark.points()).orElse("");
+        String without = best.flatMap(this::markOf)
+                .map(mark -> ". Without it, the mark is " + mark.points())
+                .orElse("");
         return doubtAbout(candidate)
                 .map(doubt -> doubt.asNoMark(rival + doubt.text() + without)
                         .withOtherMark(markOf(candidate).map(Mark::points)))

@@ -12,7 +12,12 @@ import java.util.Optional;
  * @param notices what the reading has found that changes no mark
  */
 public record LearnerFacts(
-        Author author, List<Source> sources, Absence absence, Optional<String> wroteIn, Optional<String> uncollected, List<Notice> notices) {
+        Author author,
+        List<Source> sources,
+        Absence absence,
+        Optional<String> wroteIn,
+        Optional<String> uncollected,
+        List<Notice> notices) {
 
     /**
      * What is known of a learner who has no submission.

@@ -127,7 +127,9 @@ final class AuthorMatcher {
                     "has the login of " + match.learners().getFirst().name() + ", but may be a longer login, since "
                             + pattern.map(known -> "it does not fit the pattern " + known)
                                     .orElse("the folders' names have no common pattern")
-                            + ": enter it as submission in --adjust, or " + RENAME + pattern.map(_ -> ". If the pattern is wrong, add --forget pattern").orElse(""));
+                            + ": enter it as submission in --adjust, or " + RENAME
+                            + pattern.map(_ -> ". If the pattern is wrong, add --forget pattern")
+                                    .orElse(""));
         }
         return withAdvice(
                 match, match.learners().isEmpty() ? ADD_LOGIN + "; or else " + renamingAdvice() : renamingAdvice());

@@ -14,7 +14,8 @@ import java.util.Set;
  * @param clones the names of the submissions that are git repositories
  * @param pattern the pattern of names that an earlier batch has taken
  */
-public record Origins(Map<String, NameMatch> collected, Set<String> ofTeams, Set<String> clones, Optional<NamePattern> pattern) {
+public record Origins(
+        Map<String, NameMatch> collected, Set<String> ofTeams, Set<String> clones, Optional<NamePattern> pattern) {
 
     public static final Origins UNKNOWN = new Origins(Map.of(), Set.of(), Set.of(), Optional.empty());
 }

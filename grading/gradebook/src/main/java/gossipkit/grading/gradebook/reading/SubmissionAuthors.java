@@ -181,10 +181,15 @@ public final class SubmissionAuthors {
     /** A member of the learner's team whose own repository would count too, but is not in the folder of {@code collect}. */
     Optional<Learner> uncollectedMemberOf(Learner learner) {
         List<String> own = submissionsOf(learner).stream().map(Submission::name).toList();
-        boolean hasOnlyMembers = !own.isEmpty() && own.stream().allMatch(name -> origins.collected().containsKey(name) && !origins.ofTeams().contains(name));
+        boolean hasOnlyMembers = !own.isEmpty()
+                && own.stream()
+                        .allMatch(name -> origins.collected().containsKey(name)
+                                && !origins.ofTeams().contains(name));
         return roster.teams()
                 .partnersOf(learner)
-                .filter(member -> hasOnlyMembers && own.stream().noneMatch(name -> matches.get(name).learners().contains(member)))
+                .filter(member -> hasOnlyMembers
+                        && own.stream()
+                                .noneMatch(name -> matches.get(name).learners().contains(member)))
                 .findFirst();
     }
 

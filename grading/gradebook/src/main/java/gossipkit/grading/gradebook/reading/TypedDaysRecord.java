@@ -47,7 +47,10 @@ final class TypedDaysRecord {
      */
     Optional<Notice> add(Learner learner, BigDecimal days, Optional<String> commit, String hash) {
         String key = HandInRecord.keyOf(learner);
-        Entry now = new Entry(graded + commit.map(" at "::concat).orElse(""), days.stripTrailingZeros().toPlainString(), hash);
+        Entry now = new Entry(
+                graded + commit.map(" at "::concat).orElse(""),
+                days.stripTrailingZeros().toPlainString(),
+                hash);
         Entry first = byLearner.merge(
                 key, now, (old, any) -> old.graded.equals(now.graded) && old.days.equals(now.days) ? old : now);
         return first.equals(now)

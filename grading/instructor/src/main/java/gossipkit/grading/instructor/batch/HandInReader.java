@@ -121,7 +121,10 @@ public final class HandInReader {
     public Origins origins(Roster roster, Optional<NamePattern> kept) {
         Map<String, NameMatch> collected =
                 roster.format().isPresent() ? CollectedOwners.on(roster, clones.values()) : Map.of();
-        Set<String> ofTeams = clones.values().stream().filter(Clone::isOfTeam).map(Clone::name).collect(Collectors.toSet());
+        Set<String> ofTeams = clones.values().stream()
+                .filter(Clone::isOfTeam)
+                .map(Clone::name)
+                .collect(Collectors.toSet());
         return new Origins(collected, ofTeams, clones.keySet(), kept);
     }
 
@@ -176,7 +179,8 @@ public final class HandInReader {
         if (due.lastMinute().isEmpty() || !look.isBefore(policy.endOfAcceptedDays(due))) {
             return due.text(look);
         }
-        return due.text(look) + (look.isBefore(due.end()) ? ", before the deadline" : ", while late work could still come");
+        return due.text(look)
+                + (look.isBefore(due.end()) ? ", before the deadline" : ", while late work could still come");
     }
 
     /** Saves what this batch has seen, for later ones. */

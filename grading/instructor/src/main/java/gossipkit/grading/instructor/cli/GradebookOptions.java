@@ -214,7 +214,8 @@ final class GradebookOptions {
                 cohort,
                 reader.map(HandInReader::submissions).orElse(found.all()),
                 found.download(),
-                reader.map(one -> one.origins(cohort, pattern)).orElse(new Origins(Map.of(), Set.of(), Set.of(), pattern)));
+                reader.map(one -> one.origins(cohort, pattern))
+                        .orElse(new Origins(Map.of(), Set.of(), Set.of(), pattern)));
         table.ifPresent(rows -> cohort.requireSameAssignment(rows.source(), found.all(), owners::authorsOf));
         Adjustments adjustments = adjustments(owners, scheme, course, kept);
         Ledger ledger = reader.map(one -> one.read(owners, adjustments))

@@ -23,23 +23,32 @@ record BlindSpots(OpenClone open) {
     /** Stands for what may have been pushed on an accepted day, if {@code collect} has failed or missed the due time. */
     Optional<Version> unfetched() {
         Clone repository = open.query().repository();
-        return repository.collected().flatMap(this::whyUnfetched).map(text -> new Version(
-                new HandIn(GradedCodeHasher.NONE, open.due().local(lastLook()), HandIn.Evidence.LOOK),
-                repository.submission().named(repository.nameOf("unfetched")).withDefect(text),
-                "work after the last look",
-                "which was at " + open.due().text(lastLook()),
-                Version.Content.WORK,
-                Version.Standing.DOUBTED,
-                Optional.of(Notice.noMark(Rule.UNSEEN_WORK, text, "run collect again" + OR_NAME_COMMIT)),
-                List::of));
+        return repository
+                .collected()
+                .flatMap(this::whyUnfetched)
+                .map(text -> new Version(
+                        new HandIn(GradedCodeHasher.NONE, open.due().local(lastLook()), HandIn.Evidence.LOOK),
+                        repository
+                                .submission()
+                                .named(repository.nameOf("unfetched"))
+                                .withDefect(text),
+                        "work after the last look",
+                        "which was at " + open.due().text(lastLook()),
+                        Version.Content.WORK,
+                        Version.Standing.DOUBTED,
+                        Optional.of(Notice.noMark(Rule.UNSEEN_WORK, text, "run collect again" + OR_NAME_COMMIT)),
+                        List::of));
     }
 
     private Optional<String> whyUnfetched(CollectedRepository record) {
         DueTime due = open.due();
-        if (record.failure().isPresent() && due.lateDays(lastLook()) <= open.query().lastDay()) {
-            return Optional.of("collect could not fetch the repository at " + due.text(record.failure().get()));
+        if (record.failure().isPresent()
+                && due.lateDays(lastLook()) <= open.query().lastDay()) {
+            return Optional.of("collect could not fetch the repository at "
+                    + due.text(record.failure().get()));
         }
-        return Optional.of("the due time has passed since").filter(_ -> open.query().isPastDue() && lastLook().isBefore(due.end()));
+        return Optional.of("the due time has passed since")
+                .filter(_ -> open.query().isPastDue() && lastLook().isBefore(due.end()));
     }
 
     /** A repository that appears after the others, or under a new login, has escaped the looks that date theirs. */
@@ -48,11 +57,13 @@ record BlindSpots(OpenClone open) {
         return open.query()
                 .repository()
                 .firstLook()
-                .filter(look -> look.isAfter(open.due().end()) && look.minus(ONE_RUN).isAfter(ofOthers))
+                .filter(look ->
+                        look.isAfter(open.due().end()) && look.minus(ONE_RUN).isAfter(ofOthers))
                 .map(look -> new Notice(
                         Notice.Kind.HAND_IN,
                         Rule.COMMIT_TIME,
-                        "collect first fetched the repository at " + open.due().text(look) + ", later than others, so nothing confirms its commits' dates",
+                        "collect first fetched the repository at " + open.due().text(look)
+                                + ", later than others, so nothing confirms its commits' dates",
                         Notice.ENTER_DAYS));
     }
 

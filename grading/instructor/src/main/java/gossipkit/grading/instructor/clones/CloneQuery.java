@@ -20,7 +20,8 @@ record CloneQuery(
         long daysAllowed,
         Optional<Long> typedDays,
         Optional<String> codeInFolder,
-        Optional<List<String>> seenTips, boolean isPastDue) {
+        Optional<List<String>> seenTips,
+        boolean isPastDue) {
 
     long lastDay() {
         return Math.max(daysAllowed, typedDays.orElse(0L));

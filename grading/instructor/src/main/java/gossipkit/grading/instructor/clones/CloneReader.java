@@ -51,11 +51,16 @@ public final class CloneReader {
         this.code = code;
         this.seen = seen;
         Set<String> givenUp = clones.values().stream()
-                .filter(clone -> clone.collected().filter(record -> record.owners().isEmpty()).isPresent())
+                .filter(clone -> clone.collected()
+                        .filter(record -> record.owners().isEmpty())
+                        .isPresent())
                 .map(Clone::name)
                 .collect(Collectors.toSet());
-        Optional<Instant> firstLook = clones.values().stream().flatMap(clone -> clone.firstLook().stream()).min(Comparator.naturalOrder());
-        cohort = new Cohort(owners, new CommitIndex(clones.values(), handout, owners.roster()), handout, givenUp, firstLook);
+        Optional<Instant> firstLook = clones.values().stream()
+                .flatMap(clone -> clone.firstLook().stream())
+                .min(Comparator.naturalOrder());
+        cohort = new Cohort(
+                owners, new CommitIndex(clones.values(), handout, owners.roster()), handout, givenUp, firstLook);
     }
 
     /** A repository that is not the learner's, but has a commit by them. */

@@ -13,10 +13,16 @@ import java.util.Set;
  * @param givenUp the collected repositories whose owners now have others, as after a change of login
  * @param firstLook at any of the repositories
  */
-record Cohort(SubmissionAuthors owners, CommitIndex index, HandoutHistory handout, Set<String> givenUp, Optional<Instant> firstLook) {
+record Cohort(
+        SubmissionAuthors owners,
+        CommitIndex index,
+        HandoutHistory handout,
+        Set<String> givenUp,
+        Optional<Instant> firstLook) {
 
     boolean isInOtherTeam(Commit commit, String clone) {
-        return index.clonesWith(commit).stream().anyMatch(other -> !owners.areOfOneTeam(clone, other) && !givenUp.contains(other));
+        return index.clonesWith(commit).stream()
+                .anyMatch(other -> !owners.areOfOneTeam(clone, other) && !givenUp.contains(other));
     }
 
     boolean isByOwner(Commit commit, String clone) {

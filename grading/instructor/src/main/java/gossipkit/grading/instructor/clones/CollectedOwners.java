@@ -30,26 +30,37 @@ public final class CollectedOwners {
             clone.collected().ifPresent(record -> matches.put(clone.name(), match(record, roster, hasTeams)));
         }
         if (hasTeams) {
-            Set<String> teams = clones.stream().flatMap(clone -> teamOf(clone).stream()).collect(Collectors.toSet());
-            clones.forEach(clone -> teamOf(clone).ifPresent(team -> matches.compute(clone.name(), (_, match) -> withoutMoved(match, team, teams, roster))));
+            Set<String> teams =
+                    clones.stream().flatMap(clone -> teamOf(clone).stream()).collect(Collectors.toSet());
+            clones.forEach(clone -> teamOf(clone)
+                    .ifPresent(team ->
+                            matches.compute(clone.name(), (_, match) -> withoutMoved(match, team, teams, roster))));
         }
         return matches;
     }
 
     private static Optional<String> teamOf(Clone clone) {
-        return clone.collected().filter(CollectedRepository::isOfTeam).flatMap(CollectedRepository::team).map(NormalizedWords::key);
+        return clone.collected()
+                .filter(CollectedRepository::isOfTeam)
+                .flatMap(CollectedRepository::team)
+                .map(NormalizedWords::key);
     }
 
     /** A learner whom the batch has in another collected team owns neither repository until collect agrees. */
     private static NameMatch withoutMoved(NameMatch match, String team, Set<String> collected, Roster roster) {
         List<Learner> staying = match.learners().stream()
-                .filter(learner -> roster.teams().of(learner).map(now -> NormalizedWords.key(now.name())).filter(now -> !now.equals(team) && collected.contains(now)).isEmpty())
+                .filter(learner -> roster.teams()
+                        .of(learner)
+                        .map(now -> NormalizedWords.key(now.name()))
+                        .filter(now -> !now.equals(team) && collected.contains(now))
+                        .isEmpty())
                 .toList();
         if (!match.isSure()) {
             return match;
         }
         return staying.isEmpty()
-                ? NameMatch.unclear(staying, "was collected for learners who are now in other teams: run collect with these teams")
+                ? NameMatch.unclear(
+                        staying, "was collected for learners who are now in other teams: run collect with these teams")
                 : NameMatch.sure(staying);
     }
 
@@ -97,7 +108,11 @@ public final class CollectedOwners {
                 .toList();
         List<Learner> found = !byId.isEmpty()
                 ? byId
-                : owner.ids().stream().filter(id -> !id.matches("\\d+")).flatMap(id -> roster.withId(id).stream()).distinct().toList();
+                : owner.ids().stream()
+                        .filter(id -> !id.matches("\\d+"))
+                        .flatMap(id -> roster.withId(id).stream())
+                        .distinct()
+                        .toList();
         return !found.isEmpty() || owner.name().isEmpty()
                 ? found
                 : roster.withNameOrId(owner.name()).stream()

@@ -27,7 +27,8 @@ public record CollectedRepository(
     public record Owner(String name, List<String> ids, Optional<String> login) {}
 
     boolean isOfTeam() {
-        return team.isPresent() && owners.stream().allMatch(owner -> owner.login().isEmpty());
+        return team.isPresent()
+                && owners.stream().allMatch(owner -> owner.login().isEmpty());
     }
 
     /** After a fetch from that URL. If the clock was set back, the look gets the time of the one before it. */

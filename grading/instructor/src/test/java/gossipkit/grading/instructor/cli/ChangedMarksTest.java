@@ -53,7 +53,8 @@ class ChangedMarksTest {
                 .contains("-> 85.0 passed; points in --adjust: none -> -5.0; rule 26\n");
         assertThat(desk.run(90, desk.table("late", "Emmy,2")))
                 .contains("-> 79.0 passed; late days: none -> 2; rule 19\n");
-        assertThat(desk.run(90, "--forget=late-cost")).contains("-> 65.0 passed; cost of a late day: 3 -> 10; rule 25\n");
+        assertThat(desk.run(90, "--forget=late-cost"))
+                .contains("-> 65.0 passed; cost of a late day: 3 -> 10; rule 25\n");
         assertThat(desk.run(20, desk.table("adjust", "name,mark,reason~Emmy,55,oral")))
                 .contains("-> 55.0 passed; mark in --adjust: none -> 55.0; rule 27\n");
     }

@@ -46,7 +46,8 @@ class CloneExtensionsTest extends ClonesFixture {
         }
 
         assertThat(mark(course, adjust("name,days\nann,1\nbob,1\ncy,0\ndag,1\n")))
-                .contains("1 notice", "no mark for ann", "may be meant for earlier work", "Without it, the mark is 50.0");
+                .contains(
+                        "1 notice", "no mark for ann", "may be meant for earlier work", "Without it, the mark is 50.0");
         assertThat(marks()).containsExactly("", "50.0", "100.0", "90.0");
     }
 

@@ -135,7 +135,9 @@ class CloneTimesTest extends ClonesFixture {
 
         assertThat(mark(COURSE))
                 .contains("of 2027-03-02 00:00 CET, first written on 2027-03-01 23:59:59 CET")
-                .contains("Without it, the mark is 80.0", "and 0 as days to accept the earlier date (other mark: 90.0) (rule 16)");
+                .contains(
+                        "Without it, the mark is 80.0",
+                        "and 0 as days to accept the earlier date (other mark: 90.0) (rule 16)");
         assertThat(marks()).containsExactly("");
         mark(COURSE, adjust("name,commit\nann," + head("ann")));
         assertThat(marks()).containsExactly("80.0");

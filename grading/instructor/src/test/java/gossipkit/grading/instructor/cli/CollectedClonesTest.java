@@ -193,7 +193,8 @@ class CollectedClonesTest extends ClonesFixture {
         collectAt(FIRST_LOOK);
         Files.move(pathOf("ann"), pathOf("../deleted"));
 
-        assertThat(mark(COURSE, roster)).contains("no mark for Ann Berg: the folder of collect has no repository for them");
+        assertThat(mark(COURSE, roster))
+                .contains("no mark for Ann Berg: the folder of collect has no repository for them");
         assertThat(marks()).containsExactly("", "0.0");
         commit("../ann", 100, IN_TIME);
         collectAt(LATER);
@@ -270,7 +271,8 @@ class CollectedClonesTest extends ClonesFixture {
     void aTagThatMovesAfterDaysWereEnteredGetsANotice() throws Exception {
         git("../ann", EARLY, "tag", "final");
         collectAt(FIRST_LOOK);
-        assertThat(mark(STRICT, roster(ROSTER), adjust("name,commit,days\nann,final,0"))).contains("no notices");
+        assertThat(mark(STRICT, roster(ROSTER), adjust("name,commit,days\nann,final,0")))
+                .contains("no notices");
         commit("../ann", 100, LATER);
         git("../ann", LATER, "tag", "-f", "final");
         collectAt(LATER);

@@ -34,7 +34,8 @@ class SharedCommitsTest extends ClonesFixture {
         commitAs("moonfish <me@home.example>", "ann", 100, IN_TIME);
         git("bob", LATER, "fetch");
 
-        assertThat(mark("hints: 1")).containsPattern("no mark for ann: .*another team has too.*Without it, the mark is 0.0");
+        assertThat(mark("hints: 1"))
+                .containsPattern("no mark for ann: .*another team has too.*Without it, the mark is 0.0");
         assertThat(mark("hints: 1", roster("Name,Team\nann,owls\nbob,owls\n"))).doesNotContain("another team");
         assertThat(marks()).startsWith("100.0");
     }
@@ -123,7 +124,8 @@ class SharedCommitsTest extends ClonesFixture {
         git("ann", IN_TIME, "commit", "-m", "Solution", "--author=Prof <prof@uni.example>");
         git("bob", IN_TIME, "commit", "-m", "Solution");
 
-        assertThat(mark(COURSE)).contains("no mark for ann", "which is the reference", "Without it, the mark is 60.0", "(rule 11)");
+        assertThat(mark(COURSE))
+                .contains("no mark for ann", "which is the reference", "Without it, the mark is 60.0", "(rule 11)");
         assertThat(marks()).containsExactly("", "100.0");
     }
 

@@ -23,7 +23,8 @@ class TurnedUpCommitsTest extends ClonesFixture {
         commit("ann", 100, IN_TIME);
 
         for (int run = 0; run < 2; run++) {
-            assertThat(markAt(LATER, STRICT)).contains("it was not in the clone when", "Without it, the mark is 60.0", "(rule 17)");
+            assertThat(markAt(LATER, STRICT))
+                    .contains("it was not in the clone when", "Without it, the mark is 60.0", "(rule 17)");
             assertThat(marks()).containsExactly("");
         }
         assertThat(markAt(LATER, STRICT, adjust("name,commit\nann," + head("ann"))))
