@@ -38,8 +38,8 @@ class HandoutTrialTest {
     }
 
     @Test
-    void aPomThatLearnersDoNotGetLacksNothing() throws IOException {
-        assertThat(trial("pom.xml", "<systemPath>lib/a.jar</systemPath>", Optional.of("They get a generated one")))
+    void theTrialSaysWhyLearnersGetAnotherPom() throws IOException {
+        assertThat(trial("Demo.java", "class Demo {}", Optional.of("They get a generated one")))
                 .contains("They get a generated one", "The handout compiles")
                 .doesNotContain("Warning");
     }
