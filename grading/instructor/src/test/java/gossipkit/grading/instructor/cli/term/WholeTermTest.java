@@ -275,7 +275,8 @@ class WholeTermTest {
 
         listings.assertAllAgreeWithClassJson();
         // The work of the forced push and of the squash is graded too, and gains nothing.
-        assertThat(listings.onPage()).containsOnly(Story.ONLY_LATE.learner);
+        // One git name in another clone is that of the first learner, whose score of 0 therefore gives no mark.
+        assertThat(listings.onPage()).containsOnly(Story.ON_MAIN.learner, Story.ONLY_LATE.learner);
     }
 
     @Test
