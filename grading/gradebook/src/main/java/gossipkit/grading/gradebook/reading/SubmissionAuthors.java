@@ -206,8 +206,8 @@ public final class SubmissionAuthors {
             return Optional.of("handed in only online text or a link, which the kit does not grade: ask for a file");
         }
         if (!origins.collected().isEmpty()) {
-            return Optional.of("the folder of collect has no repository for them as they are on the roster: run collect"
-                    + " with this roster and these teams. To give 0, enter 0 points in --adjust");
+            return Optional.of("no repository in the folder of collect counts for them: run it again, with this roster"
+                    + " and these teams. To give 0, enter 0 points in --adjust");
         }
         return switch (status.state()) {
             case REOPENED -> Optional.of("the attempt was reopened, and there is no new submission yet");

@@ -47,7 +47,7 @@ record BlindSpots(OpenClone open) {
             return Optional.of("collect could not fetch the repository at "
                     + due.text(record.failure().get()));
         }
-        return Optional.of("the due time has passed since")
+        return Optional.of("collect has not run since the due time")
                 .filter(_ -> open.query().isPastDue() && lastLook().isBefore(due.end()));
     }
 

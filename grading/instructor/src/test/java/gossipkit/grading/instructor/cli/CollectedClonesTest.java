@@ -194,7 +194,7 @@ class CollectedClonesTest extends ClonesFixture {
         Files.move(pathOf("ann"), pathOf("../deleted"));
 
         assertThat(mark(COURSE, roster))
-                .contains("no mark for Ann Berg: the folder of collect has no repository for them");
+                .contains("no mark for Ann Berg: no repository in the folder of collect counts for them");
         assertThat(marks()).containsExactly("", "0.0");
         commit("../ann", 100, IN_TIME);
         collectAt(LATER);
@@ -208,7 +208,8 @@ class CollectedClonesTest extends ClonesFixture {
         collectAt(EARLY);
         commit("../ann", 100, IN_TIME);
 
-        assertThat(markAt(LATER, STRICT, roster(ROSTER))).contains("the due time has passed since", "(rule 12)");
+        assertThat(markAt(LATER, STRICT, roster(ROSTER)))
+                .contains("collect has not run since the due time", "(rule 12)");
         assertThat(marks()).containsExactly("");
         collectAt(LATER);
         assertThat(markAt(LATER, STRICT)).contains("no notices");
@@ -240,7 +241,7 @@ class CollectedClonesTest extends ClonesFixture {
         collectAt(FIRST_LOOK, "{team}");
 
         assertThat(mark(STRICT, roster, groups("name,group\nann,owls\nbob,elks\ncy,elks\n")))
-                .containsPattern("no mark for Bob Ek: .*run collect with this roster and these teams");
+                .containsPattern("no mark for Bob Ek: .*run it again, with this roster and these teams");
         assertThat(marks()).containsExactly("60.0", "", "0.0");
     }
 
