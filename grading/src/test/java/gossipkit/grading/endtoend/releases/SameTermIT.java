@@ -68,11 +68,11 @@ class SameTermIT {
 
     @ParameterizedTest
     @CsvSource({"help, ''", "help-lab, 'lab '", "help-course, 'course '"})
-    void theTermHasEachCommandThatTheHelpLists(String helpStep, String parent) {
+    void theTermHasEachCommandOfTheLastRelease(String helpStep, String parent) {
         List<String> calls =
                 current.commands().stream().filter(call -> !call.endsWith("-h")).toList();
         Stream<String> listed = COMMAND_IN_HELP
-                .matcher(current.steps().get(helpStep).read("stdout"))
+                .matcher(released.steps().get(helpStep).read("stdout"))
                 .results()
                 .map(match -> parent + match.group(1));
 

@@ -232,7 +232,7 @@ final class SubmissionInventory {
         if (outlinedBytes > JAVA_BYTES_MAX) {
             throw new Ungradable(name, readLimit.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
         }
-        return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> SourceOutline.of(TextFile.decode(bytes)));
+        return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), _ -> RecentOutlines.of(bytes));
     }
 
     /** Drops the {@code KIT_FOLDERS} of a copy of the kit, and the {@code grading} folder of a project's handout. */
