@@ -3,7 +3,9 @@ package gossipkit.grading.gradebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.gradebook.decision.Decider;
@@ -255,7 +257,7 @@ class MoodleUploadTest {
         }
         assertThat(course.summary())
                 .contains("2 marks written", "(1 report)", "Default group", "Reveal student identities");
-        course(TestCourse.PLAIN).handIn("307").book().export().write(new OutputFolder(out));
+        course(TestCourse.PLAIN).handIn("307").book().export().write(new RecordedFolder(out, new Backups()));
         assertThat(out.resolve("moodle"))
                 .as("after a batch with another roster")
                 .isEmptyDirectory();

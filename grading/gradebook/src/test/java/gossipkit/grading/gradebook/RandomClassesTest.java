@@ -2,7 +2,9 @@ package gossipkit.grading.gradebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
@@ -166,7 +168,7 @@ class RandomClassesTest {
             book.enter(submission.name(), MarkingScheme.Work.CODE, marks.get(Integer.valueOf(work)));
             OutputFolder.writeFile(out.resolve("reports/" + submission.folder() + "/report.html"), work);
         }
-        book.export().write(new OutputFolder(out));
+        book.export().write(new RecordedFolder(out, new Backups()));
         String steps = book.export().summary(out);
         moodle.uploadWorksheet(out.resolve("moodle/marks.csv"), steps.contains("modified more recently"));
         if (steps.contains("feedback.zip")) {
@@ -249,7 +251,7 @@ class RandomClassesTest {
             Points score = scoreOf(submission);
             book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
         }
-        book.export().write(new OutputFolder(folder.resolve("out")));
+        book.export().write(new RecordedFolder(folder.resolve("out"), new Backups()));
         return book;
     }
 

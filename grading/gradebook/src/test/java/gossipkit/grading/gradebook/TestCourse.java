@@ -2,7 +2,8 @@ package gossipkit.grading.gradebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Backups;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.export.ExportRecord;
@@ -104,7 +105,7 @@ public final class TestCourse {
         ExportRecord.read(out)
                 .with(List.of(
                         new ExportRecord.Export(key, roster.learners().get(row).key(), "swim", mark, text, false)))
-                .write(new OutputFolder(out));
+                .write(new RecordedFolder(out, new Backups()));
         return this;
     }
 
@@ -227,7 +228,7 @@ public final class TestCourse {
     public Path graded() {
         download.submissions()
                 .forEach(one -> book().enter(one.name(), MarkingScheme.Work.CODE, Score.of(new Points(875), remark)));
-        book().export().write(new OutputFolder(folder.resolve("out")));
+        book().export().write(new RecordedFolder(folder.resolve("out"), new Backups()));
         return folder.resolve("out");
     }
 

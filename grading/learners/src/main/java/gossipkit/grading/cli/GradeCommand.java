@@ -3,8 +3,8 @@ package gossipkit.grading.cli;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitCommand;
-import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -121,7 +121,7 @@ final class GradeCommand extends Subcommand {
         subject.requireGradableBy(itemId == null ? "grade" : "grade --task");
         hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        Optional<RecordedFolder> folder = Optional.ofNullable(out).map(this::reportFolder);
         Seed seed = seedOption.seed();
         // The checks are looked up while the subject is compiled.
         CompletableFuture<Grader> grader = CompletableFuture.supplyAsync(() -> equipment.grader(lab));
@@ -151,7 +151,7 @@ final class GradeCommand extends Subcommand {
     }
 
     private ExitStatus gradeTests(Subject subject) {
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        Optional<RecordedFolder> folder = Optional.ofNullable(out).map(this::reportFolder);
         TestsOnlyGrader grader = new TestsOnlyGrader(equipment.kit(), subject);
         TestsOnlyGrade grade;
         try (IsolatedTests sandbox = IsolatedTests.start()) {
@@ -159,7 +159,7 @@ final class GradeCommand extends Subcommand {
             grade = grader.grade(seedOption.seed().forOwnTests(), sandbox, terminal);
         }
         Map<String, String> files = grader.filesOf(grade);
-        folder.ifPresent(target -> target.writeReports(files));
+        folder.ifPresent(target -> ReportFiles.write(target, files));
         terminal.print(files.get(json ? "tests.json" : "tests.txt"));
         return grade.status();
     }
@@ -172,7 +172,7 @@ final class GradeCommand extends Subcommand {
                 .orElseGet(() -> itemId == null ? labs.defaultSubject() : labs.forItem(itemId));
     }
 
-    private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
+    private void write(RecordedFolder folder, GradeReport report, Subject subject) throws IOException {
         ReplayCommands commands = ReplayCommands.ofGrade(subject);
         Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, commands, hintSteps));
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
@@ -183,7 +183,7 @@ final class GradeCommand extends Subcommand {
                     .toList();
             reports.put("annotations.txt", new Annotations(report, sources).text());
         }
-        folder.writeReports(reports);
+        ReportFiles.write(folder, reports);
     }
 
     private static Item item(Lab lab, String id) {

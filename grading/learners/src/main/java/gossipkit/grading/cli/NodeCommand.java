@@ -7,7 +7,7 @@ import gossipkit.grading.cluster.node.NodeSettings;
 import gossipkit.grading.cluster.node.TypedCommands;
 import gossipkit.grading.cluster.node.UncertifiedClient;
 import gossipkit.grading.cluster.tls.MutualTls;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.RecordedFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subject;
@@ -133,9 +133,9 @@ final class NodeCommand extends Subcommand {
 
     private ExitStatus one(NodeSettings settings) throws InterruptedException, Ungradable {
         Optional<Address> pages = Optional.ofNullable(http).map(text -> address("--http", text));
-        Optional.ofNullable(traceFile).ifPresent(OwnFiles::require);
+        Optional<RecordedFile> trace = outputFile(traceFile);
         try (LoadedSubject loaded = equipment.loader().load(subject.sources())) {
-            return new OneNode(terminal, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
+            return new OneNode(terminal, settings, pages, trace, backups).run(loaded);
         }
     }
 

@@ -10,9 +10,10 @@ import gossipkit.grading.cluster.output.AnimationPage;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
 import gossipkit.grading.cluster.simulation.SwimMembers;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFile;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
@@ -22,7 +23,6 @@ import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.net.Address;
 import gossipkit.sim.Trace;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -37,7 +37,8 @@ final class OneNode implements Node.Listener {
     private final Terminal terminal;
     private final NodeSettings settings;
     private final Optional<Address> pages;
-    private final Optional<Path> traceFile;
+    private final Optional<RecordedFile> traceFile;
+    private final Backups backups;
     private final CountDownLatch end = new CountDownLatch(1);
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile Throwable fault;
@@ -46,11 +47,17 @@ final class OneNode implements Node.Listener {
      * @param pages where it shows what it knows by HTTP
      * @param traceFile where a page goes at the end that plays it all
      */
-    OneNode(Terminal terminal, NodeSettings settings, Optional<Address> pages, Optional<Path> traceFile) {
+    OneNode(
+            Terminal terminal,
+            NodeSettings settings,
+            Optional<Address> pages,
+            Optional<RecordedFile> traceFile,
+            Backups backups) {
         this.terminal = terminal;
         this.settings = settings;
         this.pages = pages;
         this.traceFile = traceFile;
+        this.backups = backups;
     }
 
     /** Lets it join, and stays until it leaves or fails. */
@@ -111,9 +118,10 @@ final class OneNode implements Node.Listener {
         traceFile.ifPresent(file -> {
             Trace trace = node.trace();
             String title = node.settings().name() + " in a real cluster";
-            OutputFolder.writeFile(
-                    file, AnimationPage.of(title, SimulatedLabs.of(Labs.flagship()), trace, Recording.notes(trace)));
+            file.write(AnimationPage.of(title, SimulatedLabs.of(Labs.flagship()), trace, Recording.notes(trace)));
             say("written: " + file);
+            // After a signal, the command may not get to its own end.
+            backups.takeNotices().forEach(terminal::notice);
         });
     }
 

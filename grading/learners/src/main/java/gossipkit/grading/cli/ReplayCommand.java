@@ -1,8 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.KitCommand;
-import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.RecordedFile;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.PrintedOutput;
@@ -97,7 +96,7 @@ final class ReplayCommand extends Subcommand {
         if (call.isPresent() && debugPort.isEmpty()) {
             throw new UsageError("--call tells a debugger where to stop: add --debug-port 5005");
         }
-        Optional.ofNullable(html).ifPresent(OwnFiles::require);
+        Optional<RecordedFile> page = outputFile(html);
         Seed chosen = seed.seed();
         target = ReplayTarget.of(
                 new LabChoice(equipment, terminal.err()),
@@ -119,10 +118,8 @@ final class ReplayCommand extends Subcommand {
         });
         Told told =
                 runs.stream().filter(one -> !one.result().passed()).findFirst().orElse(runs.get(0));
-        if (html != null) {
-            OutputFolder.writeFile(
-                    html, ReplayHtml.of(subject.argument(), told.result(), seedIsHidden, hintSteps, Token.isOld(run)));
-        }
+        page.ifPresent(file -> file.write(
+                ReplayHtml.of(subject.argument(), told.result(), seedIsHidden, hintSteps, Token.isOld(run))));
         show(told, runs, seedIsHidden, hintSteps);
         debugger.ifPresent(session -> debug(session, told.result()));
         return told.result().passed() ? ExitStatus.OK : ExitStatus.BELOW;

@@ -1,9 +1,15 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFile;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -14,6 +20,7 @@ public abstract class Subcommand implements Callable<Integer> {
     protected Equipment equipment;
     protected CommandSpec spec;
     protected Terminal terminal;
+    protected final Backups backups = new Backups();
 
     @Spec
     private void setSpec(CommandSpec commandSpec) {
@@ -40,6 +47,26 @@ public abstract class Subcommand implements Callable<Integer> {
         } catch (StoppedException signalled) {
             // The user has stopped the command, and needs no message about it.
             return ExitStatus.FAULT.code();
+        } finally {
+            backups.takeNotices().forEach(terminal::notice);
         }
+    }
+
+    /**
+     * The folder of an option that asks for reports.
+     *
+     * @throws UsageError if it cannot be made or written to
+     */
+    protected final RecordedFolder reportFolder(Path out) {
+        return new RecordedFolder(new OutputFolder(out).path(), backups);
+    }
+
+    /**
+     * The file of an option, if that is given.
+     *
+     * @throws UsageError if somebody else's file is in the way
+     */
+    protected final Optional<RecordedFile> outputFile(Path file) {
+        return Optional.ofNullable(file).map(given -> new RecordedFile(given, backups));
     }
 }

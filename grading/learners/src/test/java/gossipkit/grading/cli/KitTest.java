@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.exercise.swim.Specimen;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -33,7 +34,14 @@ import picocli.CommandLine;
 class KitTest {
 
     private static final Set<String> REPORTS = Set.of(
-            "report.json", "report.txt", "report.html", "report.md", "junit.xml", "gradescope.json", "classroom.json");
+            RecordedFolder.RECORD,
+            "report.json",
+            "report.txt",
+            "report.html",
+            "report.md",
+            "junit.xml",
+            "gradescope.json",
+            "classroom.json");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

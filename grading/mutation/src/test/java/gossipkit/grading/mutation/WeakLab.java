@@ -99,7 +99,7 @@ final class WeakLab {
     /** The numbers, from 0, of the suggested tests that fail on that code under javac and JUnit. */
     List<Integer> failingOn(String code, SuggestedTests tests) throws IOException {
         Path sources = Files.createTempDirectory(folder, "sources");
-        tests.found().write(sources);
+        tests.found().files().forEach(new OutputFolder(sources)::write);
         Files.writeString(sources.resolve("Shop.java"), HEAD + code);
         Files.copy(folder.resolve("project/Given.java"), sources.resolve("Given.java"));
         return failing(

@@ -1,10 +1,12 @@
 package gossipkit.grading.endtoend.commands;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
@@ -15,6 +17,9 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No command replaces a file that the kit did not write, or puts a secret where learners get it. */
+/** No command loses what somebody has written or edited, or puts a secret where learners get it. */
 @Tag("ci")
 class OutputsTest {
     private static final String MINE = "my own notes";
@@ -72,6 +77,64 @@ class OutputsTest {
         assertThat(mine).hasContent(MINE);
     }
 
+    @ParameterizedTest
+    @Tag("weekly")
+    @ValueSource(
+            strings = {
+                "grade solution:versions --task compare --out OUT",
+                "grade-tests OUT/../tests --lab versions --out OUT",
+                "mutants --only a-delete-answers-nothing-new --out OUT",
+                "report --lab versions --out OUT",
+                "pack --lab versions --out OUT/card.json",
+                "package shell --lab versions --out OUT",
+                "simulate solution --nodes 3 --for 2s --html OUT/run.html",
+                "replay compare.each-answer-is-given solution:versions --html OUT/run.html",
+                "viva solution:rumour --out OUT",
+                "hunt OUT --lab sets --roster OUT-roster.csv --hidden-seed OUT-seed.txt",
+                "batch OUT/../in --no-mutants --jobs 1 --roster OUT-roster.csv --out OUT",
+                "batch OUT/../in --no-mutants --jobs 1 --hidden-seed OUT-seed.txt --out OUT",
+                "batch OUT/../in --tests --lab versions --jobs 1 --out OUT"
+            })
+    void nothingThatIsTypedIntoAnyFileIsLost(String command) throws Exception {
+        handIn("ada");
+        write("tests/NothingTest.java", "class NothingTest { @org.junit.jupiter.api.Test void runs() {} }");
+        write("out-roster.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,ada,,10.00\n");
+        write("out-seed.txt", "a secret that is long enough");
+        Path out = folder.resolve("out");
+        kit(command);
+        Map<String, byte[]> edited = new TreeMap<>();
+        for (Map.Entry<String, Path> file : CodeSources.filesIn(out).entrySet()) {
+            if (!file.getKey().matches("(.*/)?(kept/.*|\\.gossipkit.sha256)|batch.lock|results-format.json")) {
+                // The kit reads some of these files again, and each format allows an empty line.
+                edited.put(file.getKey(), Files.readAllBytes(Files.writeString(file.getValue(), "\n", APPEND)));
+            }
+        }
+
+        KitRun again = kit(command);
+
+        assertThat(edited).isNotEmpty().allSatisfy((name, bytes) -> {
+            Path copy = out.resolve("replaced/1").resolve(name);
+            assertThat(Files.exists(copy) ? copy : out.resolve(name)).hasBinaryContent(bytes);
+        });
+        assertThat(again.err())
+                .containsAnyOf("The edited versions are in " + out.resolve("replaced/1"), "stay as they were");
+    }
+
+    @Test
+    void aVivaStaysOnceItsSheetIsFilledIn() throws IOException {
+        kit("viva solution:rumour --out OUT").ending(0);
+        Path sheet = folder.resolve("out/learners/solution-rumour/viva.txt");
+        Files.writeString(sheet, MINE, APPEND);
+        Map<String, byte[]> before = CodeSources.contents(folder.resolve("out"), name -> name.contains("rumour"));
+
+        assertThat(kit("viva solution:rumour --seed 2 --out OUT").ending(0)).contains("stay as they were");
+
+        assertThat(before)
+                .hasSize(3)
+                .allSatisfy((name, bytes) ->
+                        assertThat(folder.resolve("out/" + name)).hasBinaryContent(bytes));
+    }
+
     @Test
     void eachNameThatABatchWritesStopsItInAnotherFolder() throws Exception {
         handIn("ada");
@@ -79,7 +142,7 @@ class OutputsTest {
         batch("--out OUT").ending(0);
 
         for (String name : folder.resolve("out").toFile().list()) {
-            if (!name.equals(BatchLock.FILE)) {
+            if (!List.of(BatchLock.FILE, RecordedFolder.RECORD).contains(name)) {
                 Path mine = write("with-" + name + "/" + name, MINE);
                 assertThat(batch("--out OUT/../with-" + name).ending(2)).contains(name + " is ");
                 assertThat(mine).hasContent(MINE);

@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.install.Machine;
@@ -107,7 +108,8 @@ class SuggestTest {
 
     @Test
     void onlyEarlierSuggestionsAreReplaced() {
-        assertThat(folder.resolve("report/suggested").toFile().list()).containsOnly("post", "notes.txt");
+        assertThat(folder.resolve("report/suggested").toFile().list())
+                .containsOnly(RecordedFolder.RECORD, "post", "notes.txt");
     }
 
     @Test

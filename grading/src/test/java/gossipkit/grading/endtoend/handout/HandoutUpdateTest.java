@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.cli.StarterChanges;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -140,8 +142,10 @@ class HandoutUpdateTest {
     @Tag("weekly")
     void theKitsWorkflowsKeepTheirLimitToOneLabWhenALabIsAdded(String howCommitted) throws Exception {
         Lab swim = Labs.of("swim");
-        Platform.GITHUB.write(Checkout.KIT, course, swim, Optional.empty(), Optional.empty());
-        Platform.GITLAB.write(Checkout.KIT, course, swim, Optional.of("swim"), Optional.empty());
+        Platform.GITHUB.write(
+                Checkout.KIT, new RecordedFolder(course, new Backups()), swim, Optional.empty(), Optional.empty());
+        Platform.GITLAB.write(
+                Checkout.KIT, new RecordedFolder(course, new Backups()), swim, Optional.of("swim"), Optional.empty());
         git(course, "add", "--all");
         git(course, "commit", "--no-edit", howCommitted);
 

@@ -3,7 +3,9 @@ package gossipkit.grading.endtoend.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
@@ -61,7 +63,12 @@ class Classroom50Test {
 
     @BeforeAll
     static void pack() {
-        Platform.CLASSROOM50.write(Checkout.KIT, bundle, Labs.of("rumour"), Optional.empty(), Optional.empty());
+        Platform.CLASSROOM50.write(
+                Checkout.KIT,
+                new RecordedFolder(bundle, new Backups()),
+                Labs.of("rumour"),
+                Optional.empty(),
+                Optional.empty());
     }
 
     @Test

@@ -3,8 +3,10 @@ package gossipkit.grading.endtoend.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.publish.Platform;
@@ -92,7 +94,11 @@ class PipelineTest {
 
         for (Platform platform : List.of(Platform.GITHUB, Platform.GITLAB)) {
             Script job = run(platform.write(
-                            Checkout.KIT, repository, Labs.flagship(), Optional.ofNullable(only), Optional.empty())
+                            Checkout.KIT,
+                            new RecordedFolder(repository, new Backups()),
+                            Labs.flagship(),
+                            Optional.ofNullable(only),
+                            Optional.empty())
                     .get(0));
 
             assertThat(job.status()).as(job.toString()).isEqualTo(status);

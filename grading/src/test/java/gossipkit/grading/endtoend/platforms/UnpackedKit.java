@@ -1,5 +1,7 @@
 package gossipkit.grading.endtoend.platforms;
 
+import gossipkit.grading.core.base.Backups;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.publish.Platform;
@@ -20,7 +22,8 @@ final class UnpackedKit {
 
     static void of(Platform platform, Lab lab, Path folder, Optional<String> hiddenSeed) throws IOException {
         Path packages = folder.resolve("package");
-        List<String> files = platform.write(Checkout.KIT, packages, lab, Optional.empty(), hiddenSeed);
+        List<String> files = platform.write(
+                Checkout.KIT, new RecordedFolder(packages, new Backups()), lab, Optional.empty(), hiddenSeed);
         Path zip = Files.move(packages.resolve(files.get(files.size() - 1)), folder.resolve("kit.zip"));
         unpack(zip, folder);
     }

@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkRecord;
-import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
@@ -56,7 +57,8 @@ class ResultsMigrationTest {
         }
 
         List<String> migrate(Path out) {
-            return ResultsMigration.run(out, Labs.of(lab), Work.CODE, Optional.empty());
+            return ResultsMigration.run(
+                    new RecordedFolder(out, new Backups()), Labs.of(lab), Work.CODE, Optional.empty());
         }
     }
 
@@ -104,20 +106,23 @@ class ResultsMigrationTest {
         recorded.migrate(out);
 
         boolean hadNumber = before.replace(ResultsFormat.FILE, migrated.get(ResultsFormat.FILE)) != null;
+        before.remove("uploads.sha256");
         assertThat(migrated).containsAllEntriesOf(before).containsKey("terms/lab.txt");
         assertThat(ResultsFormat.isOutdated(out)).isFalse();
         assertThat(contents(out)).isEqualTo(migrated);
         assertThat(MarkRecord.read(out).orElseThrow().marks()).isNotEmpty();
         Schemas.assertValid(out.resolve(MarkRecord.FILE));
         Schemas.assertValid(out.resolve(ResultsFormat.FILE));
-        assertThat(UploadRecord.UPLOADS).filteredOn(before::containsKey).allMatch(new UploadRecord(out)::has);
+        assertThat(MarkExport.UPLOADS)
+                .filteredOn(before::containsKey)
+                .allMatch(new RecordedFolder(out, new Backups())::hasOwn);
         if (hadNumber) {
+            migrated.remove(RecordedFolder.RECORD);
             assertThat(migrated)
-                    .as("apart from its number, a folder of format 12")
+                    .as("apart from its number and checksums, a folder of format 12")
                     .isEqualTo(before);
         } else if (before.containsKey(MarkExport.IMPORT)) {
             Schemas.assertValid(out.resolve("exports.json"));
-            assertThat(migrated).containsEntry("terms/earlier-gradebook.csv", before.get(MarkExport.IMPORT));
         }
     }
 

@@ -8,10 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
 /** Where reports go: each file appears whole or not at all. */
@@ -107,7 +104,7 @@ public final class OutputFolder {
     }
 
     /**
-     * @param name the file's name
+     * @param name the file's name, or its path from this folder with slashes
      * @param content makes the file at the path that it is given, where there is none
      * @throws UsageError if it cannot be written
      */
@@ -116,6 +113,9 @@ public final class OutputFolder {
         try {
             // Not createTempFile: its files are for their owner only, and reports are for others to read.
             Path unfinished = folder.resolve(name + UNFINISHED);
+            if (name.contains("/")) {
+                Files.createDirectories(file.getParent());
+            }
             try {
                 Files.deleteIfExists(unfinished);
                 content.accept(unfinished);
@@ -126,19 +126,6 @@ public final class OutputFolder {
         } catch (IOException e) {
             throw unwritable(file, e);
         }
-    }
-
-    /**
-     * Writes the reports on one submission, the text of each by its name.
-     *
-     * @throws UsageError if one of the names is taken by somebody else's file; then nothing is written
-     */
-    public void writeReports(Map<String, String> files) {
-        String record = files.containsKey("report.json") ? "report.json" : "tests.json";
-        OwnFiles.require(folder, List.of(record), files.keySet());
-        Stream.concat(Stream.of(record), files.keySet().stream())
-                .distinct()
-                .forEach(name -> write(name, files.get(name)));
     }
 
     /**

@@ -16,6 +16,8 @@ import org.mozilla.universalchardet.prober.UTF8Prober;
 /** Text that people have saved, in whatever encoding editors and spreadsheets use. */
 public final class TextFile {
 
+    private static final int HEAD_BYTES = 1 << 20;
+
     /** The cause and the remedy, to follow the name of a file for which {@link #isUnmarkedUtf16} holds. */
     public static final String UNMARKED_UTF_16 = "looks like UTF-16 without a byte order mark: save it as UTF-8";
 
@@ -123,5 +125,18 @@ public final class TextFile {
         }
         boolean isUtf8 = new UTF8Prober().handleData(sample, 0, sample.length) != ProbingState.NOT_ME;
         return isUtf8 ? Optional.of(StandardCharsets.UTF_8) : Optional.empty();
+    }
+
+    /** Whether there is a file at that path whose text begins as the regular expression says. */
+    public static boolean begins(Path file, String regex) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream bytes = Files.newInputStream(file)) {
+            String head = decode(bytes.readNBytes(HEAD_BYTES));
+            return Pattern.compile(regex, Pattern.DOTALL).matcher(head).lookingAt();
+        } catch (IOException e) {
+            throw new UsageError("cannot read " + file + ": " + FileErrors.reason(e), e);
+        }
     }
 }

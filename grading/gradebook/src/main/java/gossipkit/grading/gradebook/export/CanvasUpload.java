@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.export;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.ledger.Plural;
 import java.nio.file.Path;
@@ -10,12 +10,13 @@ import java.util.List;
 /** Writes the marks file for Canvas, and lists the settings to check there, since Canvas's export shows none. */
 record CanvasUpload(ImportFile file, List<LearnerResult> results) implements PlatformUpload {
 
-    static final String FOLDER = "canvas";
+    /** Has only the changed rows. */
+    static final String MARKS = "canvas/marks.csv";
 
     /** Canvas stores every cell, even an empty one, but leaves learners without a row alone. */
     @Override
-    public void write(Path out) {
-        new OutputFolder(out.resolve(FOLDER)).write(MARKS, target -> file.writeRowsOnly(target, changed()));
+    public void write(RecordedFolder out) {
+        out.write(MARKS, target -> file.writeRowsOnly(target, changed()));
     }
 
     @Override
@@ -33,7 +34,7 @@ record CanvasUpload(ImportFile file, List<LearnerResult> results) implements Pla
         steps.add("If the gradebook's \"Late Policies\" deduct points, they lower the kit's marks too.\n"
                 + "   To prevent that, set the status of the late submissions to \"None\".");
         steps.add("In the gradebook, choose \"Import\", and upload "
-                + out.resolve(FOLDER).resolve(MARKS) + " ("
+                + out.resolve(MARKS) + " ("
                 + Plural.counted(rows, "changed row", "changed rows") + ").\n"
                 + "   Before a regrade, export the gradebook again.");
         return "\nIn Canvas:\n" + PlatformUpload.numbered(steps);

@@ -3,7 +3,7 @@ package gossipkit.grading.gradebook.export;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.platform.Learner;
@@ -91,7 +91,7 @@ public final class ExportRecord {
     }
 
     /** Replaces the file in one step, so a batch that is killed leaves it whole. */
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         if (!byCell.isEmpty()) {
             out.write(FILE, JsonText.of(Json.MAPPER.valueToTree(new Content(all()))));
         }

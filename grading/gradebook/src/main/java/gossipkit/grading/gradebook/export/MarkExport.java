@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.export;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.gradebook.decision.Decision;
 import gossipkit.grading.gradebook.decision.Grades;
 import gossipkit.grading.gradebook.ledger.Ledger;
@@ -30,6 +30,10 @@ public final class MarkExport {
 
     /** The roster with the marks. Moodle and Canvas get a {@link PlatformUpload} in its place. */
     public static final String IMPORT = "gradebook.csv";
+
+    /** The paths of all files to upload. Each run deletes them, and writes those of its platform. */
+    public static final List<String> UPLOADS =
+            List.of(IMPORT, MoodleUpload.MARKS, MoodleUpload.FEEDBACK, CanvasUpload.MARKS);
 
     private static final int NAMES_MAX = 5;
 
@@ -130,7 +134,7 @@ public final class MarkExport {
     }
 
     /** @param out has the learners' reports already, if there are any */
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
         Map<Learner, Mark> written = new LinkedHashMap<>();
@@ -146,19 +150,12 @@ public final class MarkExport {
             table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", remark));
         }
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
-        UploadRecord uploads = new UploadRecord(out.path());
-        boolean recordsUploads = importFile.isPresent() || uploads.exists();
-        out.delete(UploadRecord.FILE); // If this run is killed, the next one recovers the record.
-        out.delete(IMPORT);
-        PlatformUpload.delete(out.path());
+        UPLOADS.forEach(out::delete);
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         out.write(MARKS, table.toString());
         upload().ifPresentOrElse(
-                        upload -> upload.write(out.path()),
+                        upload -> upload.write(out),
                         () -> importFile.ifPresent(file -> out.write(IMPORT, target -> file.write(target, written))));
-        if (recordsUploads) {
-            uploads.write();
-        }
     }
 
     /** The total, the notices, and what to open and upload in that folder, in lines for the screen. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ public record MarkRecord(
         }
     }
 
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         out.write(FILE, JsonText.of(Json.MAPPER.valueToTree(this)));
     }
 }

@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.export;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.ledger.Plural;
 import gossipkit.grading.gradebook.platform.Learner;
@@ -26,19 +26,20 @@ import java.util.zip.ZipOutputStream;
 record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
         implements PlatformUpload {
 
-    static final String FOLDER = "moodle";
-    static final String FEEDBACK = "feedback.zip";
+    /** Has only the changed rows. */
+    static final String MARKS = "moodle/marks.csv";
+
+    static final String FEEDBACK = "moodle/feedback.zip";
 
     /** A fixed time, so that the same reports give the same zip. */
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2020, 1, 1, 0, 0);
 
     @Override
-    public void write(Path out) {
-        OutputFolder folder = new OutputFolder(out.resolve(FOLDER));
-        folder.write(MARKS, target -> file.writeRowsOnly(target, changed()));
-        Map<String, Path> reports = reports(out, leftOut -> {});
+    public void write(RecordedFolder out) {
+        out.write(MARKS, target -> file.writeRowsOnly(target, changed()));
+        Map<String, Path> reports = reports(out.path(), _ -> {});
         if (!reports.isEmpty()) {
-            folder.write(FEEDBACK, zip -> pack(reports, zip));
+            out.write(FEEDBACK, zip -> pack(reports, zip));
         }
     }
 
@@ -117,7 +118,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
         int reports = reports(out, text::append).size();
         if (reports > 0) {
             steps.add("Choose \"Upload multiple feedback files in a zip\", and upload "
-                    + out.resolve(FOLDER).resolve(FEEDBACK) + " ("
+                    + out.resolve(FEEDBACK) + " ("
                     + Plural.counted(reports, "report", "reports") + ").\n"
                     + "   The assignment needs the feedback type \"Feedback files\" for this.");
         }
@@ -144,7 +145,7 @@ record MoodleUpload(MoodleWorksheet worksheet, ImportFile file, List<LearnerResu
     /** A regrade needs the tick, since Moodle misreads its own dates in most languages and time zones. */
     private String stepToUploadMarks(Map<Learner, Mark> changed, Path out) {
         return "Choose \"Upload grading worksheet\", and upload "
-                + out.resolve(FOLDER).resolve(MARKS) + " ("
+                + out.resolve(MARKS) + " ("
                 + Plural.counted(changed.size(), "changed row", "changed rows") + ").\n"
                 + (changed.keySet().stream().anyMatch(worksheet::wasGraded)
                         ? "   Tick \"Allow updating records that have been modified more recently in Moodle than in"

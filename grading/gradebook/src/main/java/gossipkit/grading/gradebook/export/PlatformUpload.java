@@ -1,11 +1,10 @@
 package gossipkit.grading.gradebook.export;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.gradebook.platform.CanvasExport;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MoodleWorksheet;
 import gossipkit.grading.report.marking.Mark;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,24 +15,12 @@ import java.util.stream.IntStream;
 /** The upload files and instructions for Canvas or Moodle, where importing the whole roster would do harm. */
 interface PlatformUpload {
 
-    /** The file with only the changed rows, in a folder that is named after the platform. */
-    String MARKS = "marks.csv";
-
     /** Empty if the platform takes the whole roster back. */
     static Optional<PlatformUpload> of(ImportFile file, List<LearnerResult> results, List<String> reportNames) {
         if (file.format() instanceof MoodleWorksheet sheet) {
             return Optional.of(new MoodleUpload(sheet, file, results, reportNames));
         }
         return file.format() instanceof CanvasExport ? Optional.of(new CanvasUpload(file, results)) : Optional.empty();
-    }
-
-    /** Deletes the files of an earlier run: their marks would be outdated. */
-    static void delete(Path out) {
-        for (String folder : List.of(MoodleUpload.FOLDER, CanvasUpload.FOLDER)) {
-            if (Files.isDirectory(out.resolve(folder))) {
-                List.of(MARKS, MoodleUpload.FEEDBACK).forEach(new OutputFolder(out.resolve(folder))::delete);
-            }
-        }
     }
 
     static String numbered(List<String> steps) {
@@ -45,7 +32,7 @@ interface PlatformUpload {
     List<LearnerResult> results();
 
     /** @param out the results folder; the learners' reports must be in it already */
-    void write(Path out);
+    void write(RecordedFolder out);
 
     /** What to do on the platform, in lines for the screen. */
     String steps(Path out);

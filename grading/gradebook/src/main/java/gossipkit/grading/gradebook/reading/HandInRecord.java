@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.reading;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.gradebook.ledger.HandIn;
@@ -74,7 +74,7 @@ final class HandInRecord {
         return NormalizedWords.key(learner.key());
     }
 
-    void write(OutputFolder out) {
+    void write(RecordedFolder out) {
         StringBuilder table = new StringBuilder(CsvLine.of("learner", "graded", "time", "hash"));
         all.forEach(one -> table.append(CsvLine.of(one.learner, one.graded, one.time, one.hash)));
         if (!all.isEmpty()) {

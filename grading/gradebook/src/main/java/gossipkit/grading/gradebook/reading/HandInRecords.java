@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.reading;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import java.nio.file.Path;
 
@@ -37,7 +37,7 @@ public final class HandInRecords {
         typedDays.replaceHash(old, now);
     }
 
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         times.write(out);
         typedDays.write(out);
     }

@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.reading;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.platform.Learner;
@@ -69,7 +69,7 @@ final class TypedDaysRecord {
         byLearner.replaceAll((learner, one) -> one.hash.equals(old) ? new Entry(one.graded, one.days, now) : one);
     }
 
-    void write(OutputFolder out) {
+    void write(RecordedFolder out) {
         StringBuilder table = new StringBuilder(CsvLine.of("learner", "graded", "days", "hash"));
         byLearner.forEach((learner, one) -> table.append(CsvLine.of(learner, one.graded, one.days, one.hash)));
         if (!byLearner.isEmpty()) {

@@ -1,8 +1,9 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -57,17 +58,15 @@ public record SuggestionResult(
     }
 
     /** Writes the files into a folder, and deletes those of an earlier search. */
-    public void write(Path folder) {
-        OutputFolder out = new OutputFolder(folder);
-        files.forEach((path, text) -> OutputFolder.writeFile(folder.resolve(path), text));
-        testsIn(folder).filter(path -> !files.containsKey(path)).forEach(out::delete);
+    public void write(RecordedFolder folder) {
+        folder.write(files);
+        testsIn(folder.path()).filter(path -> !files.containsKey(path)).forEach(folder::delete);
     }
 
     /** Refuses a folder in which {@link #write} would replace or delete a test that the kit has not generated. */
-    public static void requireOwnFiles(Path folder) {
-        testsIn(folder)
-                .map(folder::resolve)
-                .forEach(test -> OwnFiles.require(test, file -> OwnFiles.begins(file, ".*/\\*\\* Generated tests\\.")));
+    public static void requireOwnFiles(RecordedFolder folder) {
+        EarlierOutput.claim(
+                folder, testsIn(folder.path()).toList(), file -> TextFile.begins(file, ".*/\\*\\* Generated tests\\."));
     }
 
     private static Stream<String> testsIn(Path folder) {

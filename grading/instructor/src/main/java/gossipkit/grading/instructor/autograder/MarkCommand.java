@@ -8,7 +8,6 @@ import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.cli.TestsOnlyGrade;
 import gossipkit.grading.core.base.FileSelection;
-import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
@@ -202,7 +201,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     }
 
     private void write(Map<String, String> files) {
-        new OutputFolder(out).writeReports(files);
+        ReportFiles.write(reportFolder(out), files);
         terminal.print(files.get("report.txt"));
     }
 }

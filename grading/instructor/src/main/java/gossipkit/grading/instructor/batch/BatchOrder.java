@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
@@ -11,7 +12,7 @@ import java.nio.file.Path;
  *
  * @param lab what the submissions are answers to
  * @param folder where the submissions lie
- * @param out where the results go
+ * @param results where the results go
  * @param seed what all randomness comes from
  * @param isolation where submissions run, as on the command line: {@code process} or {@code none}
  * @param hintSteps how many hints the reports show
@@ -21,7 +22,7 @@ import java.nio.file.Path;
 public record BatchOrder(
         Lab lab,
         Path folder,
-        Path out,
+        RecordedFolder results,
         Seed seed,
         String isolation,
         int hintSteps,
@@ -31,14 +32,19 @@ public record BatchOrder(
     static final String KEPT = "kept";
     static final String PRIVATE = "private";
 
+    public Path out() {
+        return results.path();
+    }
+
     /** The folder for what later calls need not find out again, but for grades with a hidden seed. */
     public Path kept() {
-        return out.resolve(KEPT);
+        return out().resolve(KEPT);
     }
 
     /** The folder for what leads to a hidden seed, made so that only its owner can open it. */
-    Path privateOut() {
-        return OutputFolder.closed(out.resolve(PRIVATE));
+    RecordedFolder privateResults() {
+        OutputFolder.closed(out().resolve(PRIVATE));
+        return results.folder(PRIVATE);
     }
 
     /** What the readers of the reports may see. */

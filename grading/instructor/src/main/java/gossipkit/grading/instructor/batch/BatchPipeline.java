@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -38,7 +39,7 @@ public final class BatchPipeline implements AutoCloseable {
         void write(Submission submission, Ungradable why, boolean wasRead);
 
         /** Writes the files on the whole cohort, once each submission has its report. */
-        default void finish(OutputFolder out) {}
+        default void finish(RecordedFolder out) {}
     }
 
     /** Reports whose scores go into a gradebook. */
@@ -58,7 +59,6 @@ public final class BatchPipeline implements AutoCloseable {
     private final Reports reports;
     private final Consumer<BatchProgress> listener;
     private final Consumer<String> notices;
-    private final OutputFolder out;
     private final GradeStore store;
     private final BatchLock lock;
     private final List<Grade> grades = new ArrayList<>();
@@ -76,9 +76,8 @@ public final class BatchPipeline implements AutoCloseable {
         this.reports = reports;
         this.listener = listener;
         this.notices = notices;
-        this.out = new OutputFolder(order.out());
         this.store = new GradeStore(order, notices);
-        this.lock = new BatchLock(order.out());
+        this.lock = new BatchLock(new OutputFolder(order.out()).path());
     }
 
     /** @throws StoppedException if this process ends before each submission has its report */
@@ -173,7 +172,7 @@ public final class BatchPipeline implements AutoCloseable {
                 order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
         StaleReports.hide(
                 order, () -> order.view().names(CheckCatalogue.of(order.lab())).keySet());
-        reports.finish(out);
+        reports.finish(order.results());
     }
 
     @Override

@@ -31,7 +31,7 @@ final class GradeStore {
      * @throws UsageError if the folder for results cannot be written to
      */
     GradeStore(BatchOrder order, Consumer<String> notices) {
-        Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
+        Path folder = order.seed().hidden() ? order.privateResults().path().resolve(BatchOrder.KEPT) : order.kept();
         this.files = new OutputFolder(folder);
         this.notices = notices;
     }

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
@@ -184,7 +184,7 @@ public final class HandInReader {
     }
 
     /** Saves what this batch has seen, for later ones. */
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         records.write(out);
         seen.write(out);
     }

@@ -58,7 +58,9 @@ final class StaleReports {
                     Files.move(
                             folder,
                             unusedPath(
-                                    Files.createDirectories(order.privateOut().resolve(ASIDE)), folder));
+                                    Files.createDirectories(
+                                            order.privateResults().path().resolve(ASIDE)),
+                                    folder));
                 }
             }
         } catch (IOException e) {

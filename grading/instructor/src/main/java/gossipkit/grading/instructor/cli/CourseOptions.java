@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -90,7 +91,7 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    KeptOptions terms(Path out, Lab lab, MarkingScheme.Work work, Consumer<String> notices) {
+    KeptOptions terms(RecordedFolder out, Lab lab, MarkingScheme.Work work, Consumer<String> notices) {
         return gradebook.terms(out, lab, work, notices);
     }
 

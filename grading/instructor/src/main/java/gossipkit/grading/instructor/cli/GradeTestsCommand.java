@@ -5,7 +5,7 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -21,6 +21,7 @@ import gossipkit.grading.report.owntests.OwnTestsFiles;
 import gossipkit.grading.report.owntests.OwnTestsJson;
 import gossipkit.grading.report.owntests.OwnTestsReport;
 import gossipkit.grading.report.owntests.OwnTestsText;
+import gossipkit.grading.report.platform.ReportFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,9 +81,9 @@ final class GradeTestsCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        Optional<RecordedFolder> folder = Optional.ofNullable(out).map(this::reportFolder);
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
-        folder.ifPresent(files -> files.writeReports(new OwnTestsFiles(report, List.of()).contents()));
+        folder.ifPresent(files -> ReportFiles.write(files, new OwnTestsFiles(report, List.of()).contents()));
         show(report);
         return ExitStatus.of(
                 report.verdict(),

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
@@ -12,7 +13,6 @@ import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.ImportFile;
 import gossipkit.grading.gradebook.export.MarkExport;
-import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.gradebook.ledger.Ledger;
 import gossipkit.grading.gradebook.ledger.Policy;
 import gossipkit.grading.gradebook.platform.Logins;
@@ -115,15 +115,16 @@ final class GradebookOptions {
     private List<String> forgotten = new ArrayList<>();
 
     /** Checks that the run may use that results folder, brings it to today's format, and returns the warnings. */
-    List<String> migrate(Path out, Lab lab, Work work) {
-        new ResultsFolder(out, work).requireUsableFor(lab);
+    List<String> migrate(RecordedFolder out, Lab lab, Work work) {
+        ResultsFolder results = new ResultsFolder(out, work);
+        results.requireUsableFor(lab);
         List<String> warnings = ResultsMigration.run(out, lab, work, column);
-        new UploadRecord(out).requireOwnFiles();
+        results.requireOwnFiles();
         return warnings;
     }
 
     /** Migrates that results folder, and returns what it keeps, less what this run drops. */
-    KeptOptions terms(Path out, Lab lab, Work work, Consumer<String> notices) {
+    KeptOptions terms(RecordedFolder out, Lab lab, Work work, Consumer<String> notices) {
         List<String> warnings = migrate(out, lab, work);
         KeptOptions kept = new KeptOptions(new ResultsFolder(out, work), lab, notices);
         warnings.forEach(kept::warn);
@@ -150,7 +151,7 @@ final class GradebookOptions {
             try (lock) {
                 ResultsFormat.write(terms.out());
                 terms.save();
-                handIns.ifPresent(reader -> reader.write(new OutputFolder(terms.out())));
+                handIns.ifPresent(reader -> reader.write(terms.results()));
             }
         }
 

@@ -8,6 +8,7 @@ import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -80,8 +81,12 @@ final class HuntCommand extends Subcommand {
             named.one().requireCodeFor("hunt");
         }
         ResultsFormat.requireKnown(folder);
-        Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
+        Hunt hunt = new Hunt(results(), Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
         return submissions == null ? deal(hunt, gradebook.roster(terminal::notice), seed) : mark(hunt, seed);
+    }
+
+    private RecordedFolder results() {
+        return new RecordedFolder(folder, backups);
     }
 
     private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
@@ -101,7 +106,7 @@ final class HuntCommand extends Subcommand {
                     + " whoever has seen the reference finds them by comparing");
         }
         int inKit = Bug.all(equipment.kit(), Labs.whole(lab.id())).size();
-        gradebook.migrate(folder, lab, MarkingScheme.Work.HUNT).forEach(terminal::notice);
+        gradebook.migrate(results(), lab, MarkingScheme.Work.HUNT).forEach(terminal::notice);
         ResultsFormat.write(OutputFolder.ownerOnly(folder).path());
         int now = hunt.deal(roster, bugs, isNoticed, seed.value());
         lab.terms().course().ifPresent(this::say);
@@ -121,7 +126,7 @@ final class HuntCommand extends Subcommand {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
         Lab lab = hunt.task().lab();
-        KeptOptions kept = gradebook.terms(folder, lab, MarkingScheme.Work.HUNT, terminal::notice);
+        KeptOptions kept = gradebook.terms(results(), lab, MarkingScheme.Work.HUNT, terminal::notice);
         kept.seed(Optional.of(seed));
         GradebookOptions.Opened opened =
                 gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, kept, Optional.empty(), hunt::addFolderNames);
@@ -154,7 +159,7 @@ final class HuntCommand extends Subcommand {
                 }
             }
         }
-        marks.export().write(new OutputFolder(folder));
+        marks.export().write(results());
         opened.showChanges(terminal::print);
         marks.export().summary(folder).lines().forEach(this::say);
         opened.terms().repeatWarnings();

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -69,7 +69,7 @@ final class KeptOptions {
         this.notices = notices;
         this.folder = OptionsFolder.in(results.out());
         put(OptionsFolder.LAB, lab.id());
-        this.lastRun = new LastRun(results.out(), lab);
+        this.lastRun = new LastRun(results.files(), lab);
         text(OptionsFolder.MATCHED_NAMES).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
     }
 
@@ -99,6 +99,10 @@ final class KeptOptions {
 
     Path out() {
         return results.out();
+    }
+
+    RecordedFolder results() {
+        return results.files();
     }
 
     void tell(String notice) {
@@ -286,10 +290,8 @@ final class KeptOptions {
         if (!unknownNames.fitted().isEmpty()) {
             put(OptionsFolder.MATCHED_NAMES, String.join("\n", unknownNames.fitted()));
         }
-        filesToWrite.forEach(
-                (name, bytes) -> new OutputFolder(folder.path()).write(name, file -> Files.write(file, bytes)));
-        filesToDrop.stream()
-                .filter(name -> !filesToWrite.containsKey(name))
-                .forEach(name -> new OutputFolder(folder.path()).delete(name));
+        RecordedFolder saved = results().folder(OptionsFolder.NAME);
+        filesToWrite.forEach((name, bytes) -> saved.write(name, file -> Files.write(file, bytes)));
+        filesToDrop.stream().filter(name -> !filesToWrite.containsKey(name)).forEach(saved::delete);
     }
 }

@@ -1,11 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.export.MarkChanges;
 import gossipkit.grading.gradebook.export.MarkRecord;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,13 +14,13 @@ import java.util.stream.Stream;
 final class LastRun {
 
     private final Lab lab;
-    private final Path out;
+    private final RecordedFolder out;
     private final Optional<MarkRecord> marks;
 
-    LastRun(Path out, Lab lab) {
+    LastRun(RecordedFolder out, Lab lab) {
         this.lab = lab;
         this.out = out;
-        this.marks = MarkRecord.read(out);
+        this.marks = MarkRecord.read(out.path());
     }
 
     /** The names and ids of the last run's learners. */
@@ -35,7 +34,7 @@ final class LastRun {
     void replaceBy(Gradebook gradebook, Consumer<String> screen) {
         MarkRecord now = new MarkRecord(lab.id(), false, gradebook.export().recordedMarks(gradebook.inputs()));
         marks.ifPresent(last -> show(new MarkChanges(last, now).lines(), screen));
-        now.write(new OutputFolder(out));
+        now.write(out);
     }
 
     /** Prints all changes, however many, because no file lists them. */

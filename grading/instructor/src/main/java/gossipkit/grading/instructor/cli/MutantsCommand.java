@@ -4,8 +4,9 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -99,7 +100,7 @@ final class MutantsCommand extends Subcommand {
             return desk(lab.whole()).openOrWrite(newId);
         }
         List<KnownMutant> mutants = chosen(equipment.mutants().get());
-        Optional<OutputFolder> folder = Optional.ofNullable(out).map(any -> openFolder(mutants));
+        Optional<RecordedFolder> folder = Optional.ofNullable(out).map(any -> openFolder(mutants));
         boolean asDeclared = true;
         for (Lab one : lab.allWhole()) {
             List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
@@ -152,14 +153,15 @@ final class MutantsCommand extends Subcommand {
                 + graded + " graded");
     }
 
-    private OutputFolder openFolder(List<KnownMutant> mutants) {
+    private RecordedFolder openFolder(List<KnownMutant> mutants) {
         HandoutGuard.requireOutside(out);
+        RecordedFolder folder = new RecordedFolder(OutputFolder.ownerOnly(out).path(), backups);
         lab.allWhole().stream()
                 .filter(one -> !KnownMutants.of(one, mutants).isEmpty())
                 .map(MutantsCommand::fileName)
-                .forEach(
-                        name -> OwnFiles.require(out, List.of(name + ".json"), List.of(name + ".json", name + ".txt")));
-        return OutputFolder.ownerOnly(out);
+                .forEach(name ->
+                        EarlierOutput.claim(folder, List.of(name + ".json"), List.of(name + ".json", name + ".txt")));
+        return folder;
     }
 
     /** The files of the flagship have no lab in their names. */
@@ -167,7 +169,7 @@ final class MutantsCommand extends Subcommand {
         return one.equals(Labs.flagship()) ? "mutants" : "mutants-" + one;
     }
 
-    private static void write(OutputFolder files, Lab one, KillMatrix matrix) {
+    private static void write(RecordedFolder files, Lab one, KillMatrix matrix) {
         String name = fileName(one);
         files.write(name + ".json", MatrixJson.of(matrix));
         files.write(name + ".txt", MatrixText.of(matrix, Paint.PLAIN));

@@ -4,8 +4,6 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.instructor.card.Card;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -33,12 +31,7 @@ final class PackCommand extends Subcommand {
         lab.whole().requireCodeFor("pack");
         String card = JsonText.of(
                 Card.of(equipment.kit(), lab.whole(), equipment.mutants().get()));
-        if (out == null) {
-            terminal.print(card);
-        } else {
-            OwnFiles.require(out);
-            OutputFolder.writeFile(out, card);
-        }
+        outputFile(out).ifPresentOrElse(file -> file.write(card), () -> terminal.print(card));
         return ExitStatus.OK;
     }
 }

@@ -121,7 +121,7 @@ final class ReportCommand extends Subcommand {
         List<KnownMutant> mutants = new KnownMutants(kit).list();
         PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         HandoutGuard.requireOutside(out);
-        InstructorFolder folder = new InstructorFolder(out);
+        InstructorFolder folder = new InstructorFolder(out, backups);
         folder.requireOwnFiles(labs, suggest.isGiven());
         ComparedSubmissions cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {

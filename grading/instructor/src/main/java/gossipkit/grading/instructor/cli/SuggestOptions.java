@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.core.base.Backups;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
@@ -86,8 +88,15 @@ final class SuggestOptions {
             Path grades = UserCache.writable(UserCache.folder().resolve("suggest"))
                     .resolve(new Sha256().add(out.toAbsolutePath().toString()).hex());
             // 0, false, false: no hints, hidden checks are not shown, and names are not made anonymous.
-            BatchOrder order =
-                    new BatchOrder(lab.get(), submissions, grades, Seed.of(seed), "process", 0, false, false);
+            BatchOrder order = new BatchOrder(
+                    lab.get(),
+                    submissions,
+                    new RecordedFolder(grades, new Backups()),
+                    Seed.of(seed),
+                    "process",
+                    0,
+                    false,
+                    false);
             FullMarksCollector fullMarks = new FullMarksCollector(lab.get());
             int cores = Runtime.getRuntime().availableProcessors();
             try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true);

@@ -95,7 +95,8 @@ final class VivaCommand extends Subcommand {
                 : Optional.of(equipment.subjects().parse(subject));
         Lab asked = named.map(Subject::lab).orElseGet(lab::one);
         asked.requireCodeFor("viva");
-        Optional<VivaFolder> folder = Optional.ofNullable(out).map(path -> new VivaFolder(path, asked, chosen));
+        Optional<VivaFolder> folder =
+                Optional.ofNullable(out).map(path -> new VivaFolder(path, asked, chosen, backups));
         examine(all, named, asked, chosen.value());
         return replies.isPresent() ? mark(replies.get(), folder) : ask(folder);
     }
@@ -132,11 +133,15 @@ final class VivaCommand extends Subcommand {
         if (folder.isEmpty()) {
             byFolder.values().forEach(viva -> terminal.print(VivaText.forExaminer(viva)));
         } else if (!byFolder.isEmpty()) {
-            folder.get().writeQuestions(byFolder);
+            List<String> filledIn = folder.get().writeQuestions(byFolder);
             terminal.print(Labs.settings().terms().headingLine());
             terminal.println("vivas: " + byFolder.size());
             terminal.println("for learners: " + folder.get().learners() + ", a folder for each");
             terminal.println("with the answers, only for you: " + folder.get().answers());
+            if (!filledIn.isEmpty()) {
+                terminal.notice("these vivas stay as they were, because their viva.txt may have answers: "
+                        + String.join(", ", filledIn) + ". To renew one, move that file away");
+            }
         }
         without.forEach(problem -> terminal.notice("no viva for " + problem));
         return without.isEmpty() ? ExitStatus.OK : ExitStatus.UNGRADABLE;

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.gradebook.ledger.Rule;
@@ -76,7 +76,7 @@ public final class SeenCommits {
                         tips.stream().map(tip -> tip.id().name()).sorted().toList()));
     }
 
-    public void write(OutputFolder out) {
+    public void write(RecordedFolder out) {
         if (!clones.isEmpty()) {
             out.write(FILE, JsonText.of(Json.MAPPER.valueToTree(new Content(clones))));
         }

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -34,6 +34,7 @@ public final class Hunt {
 
     private static final String KEY = "bugs.csv";
 
+    private final RecordedFolder files;
     private final Path folder;
     private final Lab lab;
     private final HuntTask task;
@@ -47,8 +48,9 @@ public final class Hunt {
      * @param named the lab of a new one; without it, the flagship. One that has begun knows its lab
      * @throws UsageError if its list of bugs is damaged, or it is about another lab than the named one
      */
-    public Hunt(Path folder, Optional<Lab> named, KitFolder kit) {
-        this.folder = folder;
+    public Hunt(RecordedFolder files, Optional<Lab> named, KitFolder kit) {
+        this.files = files;
+        this.folder = files.path();
         KnownMutants mutants = new KnownMutants(kit);
         if (Files.exists(key())) {
             Table.cellsOf(key(), "learner", "folder", "bug")
@@ -68,7 +70,7 @@ public final class Hunt {
 
     /** Whether a hunt has been dealt in that folder. */
     public static boolean isIn(Path folder) {
-        return OwnFiles.begins(folder.resolve("private").resolve(KEY), "\\W*learner\\W+folder\\W+bug\\W");
+        return TextFile.begins(folder.resolve("private").resolve(KEY), "\\W*learner\\W+folder\\W+bug\\W");
     }
 
     /** What each learner is asked, and in which lab. */
@@ -121,15 +123,17 @@ public final class Hunt {
         StringBuilder table = new StringBuilder(CsvLine.of("learner", "folder", "bug", "rule", "title"));
         dealt.forEach((name, one) ->
                 table.append(CsvLine.of(name, one.folder, one.mutant.id(), one.mutant.rule(), one.mutant.title())));
-        new OutputFolder(OutputFolder.closed(key().getParent())).write(KEY, table.toString());
+        OutputFolder.closed(key().getParent());
+        files.write("private/" + KEY, table.toString());
         return names.size();
     }
 
     private void give(String name, String own, Bug bug, long secret) {
-        OutputFolder files = new OutputFolder(learners().resolve(own));
-        files.write(lab.exercise().file(), bug.rearranged(draw(secret, name, "order")));
-        files.write(HuntTask.TEST, task.test());
-        files.write("HUNT.md", task.instructions());
+        String place = "learners/" + own + "/";
+        files.write(Map.of(
+                place + lab.exercise().file(), bug.rearranged(draw(secret, name, "order")),
+                place + HuntTask.TEST, task.test(),
+                place + "HUNT.md", task.instructions()));
         dealt.put(name, new Dealt(own, bug.mutant()));
     }
 

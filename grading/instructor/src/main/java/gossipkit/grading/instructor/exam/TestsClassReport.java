@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Outcome;
@@ -159,7 +159,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                 .withScript("sortable.js", "submissions.js");
     }
 
-    void write(OutputFolder out) {
+    void write(RecordedFolder out) {
         out.write(
                 "grades.csv",
                 CsvLine.of("name", "score", "killed", "tests", "wrong", "verdict", "folder", "reason")

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
@@ -110,8 +110,8 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         List<String> feedback = new ArrayList<>(
                 isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.noteOn(name).ifPresent(feedback::add);
-        new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
-                .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
+        OwnTestsFiles files = new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback);
+        order.results().folder("reports").folder(submission.folder()).write(files.contents());
         TestsClassReport.Row row = new TestsClassReport.Row(name, submission.folder(), report);
         rows.add(row);
         gradebook.enterLosses(name, MarkingScheme.Work.TESTS, row.losses());
@@ -119,7 +119,7 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
     }
 
     @Override
-    public synchronized void finish(OutputFolder out) {
+    public synchronized void finish(RecordedFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
         new TestsClassReport(order, rows, gradebook.export().sheet()).write(out);
         gradebook.export().write(out);

@@ -41,7 +41,7 @@ final class LastTables {
     /** @param likelyLab counts if nothing in the folder names the lab */
     LastTables(Path out, String likelyLab) {
         this.out = out;
-        this.gradesFile = out.resolve("grades.csv");
+        this.gradesFile = out.resolve(ResultTables.GRADES);
         this.marksFile = out.resolve(MarkExport.MARKS);
         this.cohort = json("class.json");
         this.report = firstReport().orElse(cohort);
@@ -70,8 +70,8 @@ final class LastTables {
         return report.path("kit").asString("").matches("1\\.[0-3]\\..*");
     }
 
-    /** Whether their release saved no checksums of the files to upload. */
-    boolean predateUploadRecord() {
+    /** Whether their release saved no checksums at all. */
+    boolean predateChecksums() {
         return report.path("kit").asString("").startsWith("1.");
     }
 

@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.migration;
 
+import gossipkit.grading.core.base.Checksums;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -10,7 +12,6 @@ import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkFactor;
 import gossipkit.grading.gradebook.export.MarkRecord;
-import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.UnknownNamePolicy;
 import gossipkit.grading.gradebook.reading.Adjustments;
@@ -27,15 +28,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Brings a results folder to today's format. Formats 1 to 11 have no number in the folder, and differ in their records:
- * options and exports are saved since 1.3.0, marks since 1.4.0, and matched names since 1.5.0. None has
- * the checksums of its files to upload, and some have the options of several labs, or {@code --show-hidden}.
+ * options and exports are saved since 1.3.0, marks since 1.4.0, and matched names since 1.5.0. Some have
+ * the options of several labs, or {@code --show-hidden}. Format 12 has the checksums of its files to upload, and no others.
  *
  * <p>Each step recovers one record from the tables and reports, and only if the folder lacks what they say. So a
  * run finishes an interrupted migration, and a second run writes nothing. The steps run on a folder with a number too,
@@ -46,8 +49,10 @@ public final class ResultsMigration {
     /** The columns of --adjust that 1.2.0 ignored, so that its users' tables may have notes there. */
     private static final List<String> IGNORED_COLUMNS = List.of("mark", "days", "until");
 
-    private static final String EARLIER_GRADEBOOK = "earlier-gradebook.csv";
+    /** Has the checksums of format 12. */
+    private static final String UPLOAD_CHECKSUMS = "uploads.sha256";
 
+    private final RecordedFolder files;
     private final Path out;
     private final Lab lab;
     private final Work work;
@@ -55,8 +60,9 @@ public final class ResultsMigration {
     private final OptionsFolder options;
     private final Set<String> warnings = new LinkedHashSet<>();
 
-    private ResultsMigration(Path out, Lab lab, Work work) {
-        this.out = out;
+    private ResultsMigration(RecordedFolder files, Lab lab, Work work) {
+        this.files = files;
+        this.out = files.path();
         this.lab = lab;
         this.work = work;
         this.tables = new LastTables(out, lab.id());
@@ -70,7 +76,8 @@ public final class ResultsMigration {
      * @return what the instructor must know before using the next marks
      * @throws UsageError if the folder has a newer format, is locked, or cannot be written to
      */
-    public static List<String> run(Path out, Lab lab, Work work, Optional<String> column) {
+    public static List<String> run(RecordedFolder files, Lab lab, Work work, Optional<String> column) {
+        Path out = files.path();
         ResultsFormat.requireKnown(out);
         if (!hasResults(out)) {
             return List.of();
@@ -78,7 +85,7 @@ public final class ResultsMigration {
         try {
             BatchLock lock = new BatchLock(new OutputFolder(out).path());
             try (lock) {
-                return new ResultsMigration(out, lab, work).migrate(column);
+                return new ResultsMigration(files, lab, work).migrate(column);
             }
         } catch (UsageError e) {
             throw withAdvice(e, out);
@@ -114,11 +121,7 @@ public final class ResultsMigration {
         if (options.has("show-hidden")) {
             new OutputFolder(options.path()).delete("show-hidden.txt");
         }
-        UploadRecord uploads = new UploadRecord(out);
-        if ((!uploads.exists() || tables.predateUploadRecord()) && mayHaveUploads()) {
-            keepCopyOfGradebook();
-            uploads.write();
-        }
+        adoptFiles();
         Optional<MarkRecord> stored = MarkRecord.read(out);
         if (stored.isEmpty() && Files.exists(out.resolve(MarkRecord.FILE))) {
             warnings.add(out.resolve(MarkRecord.FILE) + " cannot be read, so this run compares its marks with "
@@ -134,7 +137,7 @@ public final class ResultsMigration {
             keepChoicesAsNotes();
         }
         recoverMatchedNames();
-        if (uploads.has(MarkExport.IMPORT)
+        if (files.hasOwn(MarkExport.IMPORT)
                 && (Files.notExists(out.resolve(ExportRecord.FILE)) || tables.predateOptions())) {
             recoverExports(column);
         }
@@ -142,12 +145,23 @@ public final class ResultsMigration {
         return List.copyOf(warnings);
     }
 
-    /** Without a checksum, nobody can tell whether the instructor has edited the file that the next run replaces. */
-    private void keepCopyOfGradebook() {
-        Path gradebook = out.resolve(MarkExport.IMPORT);
-        if (Files.isRegularFile(gradebook) && Files.notExists(options.path().resolve(EARLIER_GRADEBOOK))) {
-            new OutputFolder(options.path()).write(EARLIER_GRADEBOOK, copy -> Files.copy(gradebook, copy));
+    /** Records the files that an earlier release has written. Those without a checksum are copied before they are replaced. */
+    private void adoptFiles() {
+        Path ofUploads = out.resolve(UPLOAD_CHECKSUMS);
+        if (!files.hasRecord() || tables.predateChecksums()) {
+            Map<String, String> adopted = new TreeMap<>();
+            ResultTables.of(work).forEach(table -> adopted.put(table, Checksums.UNKNOWN));
+            if (Files.exists(ofUploads) && !tables.predateChecksums()) {
+                Checksums known = Checksums.read(ofUploads);
+                MarkExport.UPLOADS.forEach(
+                        upload -> known.get(upload).forEach(checksum -> adopted.put(upload, checksum)));
+            } else if (mayHaveUploads()) {
+                MarkExport.UPLOADS.forEach(upload -> adopted.put(upload, Checksums.UNKNOWN));
+            }
+            adopted.keySet().removeIf(name -> !Files.isRegularFile(out.resolve(name)));
+            files.adopt(adopted);
         }
+        new OutputFolder(out).delete(UPLOAD_CHECKSUMS);
     }
 
     /** Only a run with a roster writes files to upload. In any other folder, such files are the instructor's. */
@@ -168,7 +182,7 @@ public final class ResultsMigration {
         // The marks come last. Once they are recorded, a missing option is one that the instructor has dropped.
         if (stored.isEmpty() || recovered.isPresent() && !recovered.equals(stored)) {
             recoverOptions(savedNoOptions);
-            recovered.ifPresent(marks -> marks.write(new OutputFolder(out)));
+            recovered.ifPresent(marks -> marks.write(files));
         }
         if (savedNoOptions) {
             warnOfUnsavedOptions(recovered);
@@ -254,7 +268,7 @@ public final class ResultsMigration {
             return;
         }
         if (!changed.isEmpty()) {
-            record.with(changed).write(new OutputFolder(out));
+            record.with(changed).write(files);
         }
     }
 

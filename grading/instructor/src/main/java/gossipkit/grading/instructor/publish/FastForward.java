@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.core.base.BusyFile;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -87,7 +86,7 @@ final class FastForward {
     private void undo(String branch, String from, String to) throws IOException {
         Path branchLock = git.file(branch + ".lock");
         // Only the killed run can have been moving the branch to that commit. Git locks HEAD along with the branch.
-        if (OwnFiles.begins(branchLock, to)) {
+        if (TextFile.begins(branchLock, to)) {
             Files.deleteIfExists(git.file("HEAD.lock"));
             Files.delete(branchLock);
         }
@@ -156,7 +155,7 @@ final class FastForward {
     }
 
     private boolean holdsLock() {
-        return OwnFiles.begins(lock, SIGNATURE);
+        return TextFile.begins(lock, SIGNATURE);
     }
 
     private void requireNoOtherLock() {

@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -17,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where a course can let the kit grade. */
@@ -107,19 +108,23 @@ public enum Platform {
      * @return the files, as paths from there
      * @throws UsageError if that folder cannot be written to, has somebody else's file in the way, or the files are too large
      */
-    public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> only, Optional<String> hiddenSeed) {
-        files.forEach(placed -> requireReplaceable(out.resolve(placed.path()), Placed::recognises));
-        zip.ifPresent(one -> requireReplaceable(out.resolve(one.name()), one::recognises));
+    public List<String> write(
+            KitFolder kit, RecordedFolder folder, Lab lab, Optional<String> only, Optional<String> hiddenSeed) {
+        Path out = folder.path();
+        files.forEach(placed -> requireReplaceable(out.resolve(placed.path())));
+        zip.ifPresent(one -> EarlierOutput.claim(folder, List.of(one.name()), one::recognises));
+        if (!isPublic()) {
+            OutputFolder.ownerOnly(out);
+        }
         // The zip comes first: if it is refused, nothing is written.
-        OutputFolder folder = isPublic() ? new OutputFolder(out) : OutputFolder.ownerOnly(out);
         zip.ifPresent(one -> folder.write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
         writeFiles(out, lab, only);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
     }
 
-    private static void requireReplaceable(Path file, Predicate<Path> isOurs) {
-        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !(Files.isRegularFile(file) && isOurs.test(file))) {
+    private static void requireReplaceable(Path file) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !(Files.isRegularFile(file) && Placed.recognises(file))) {
             throw new UsageError("nothing written: " + file
                     + " is not from the kit, or was edited. Rename it, run this command again, and"
                     + " then copy what you need into the new file");

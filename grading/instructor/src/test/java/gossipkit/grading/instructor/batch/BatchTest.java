@@ -3,8 +3,10 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -88,7 +90,7 @@ class BatchTest {
 
         run();
 
-        assertThat(classReport()).isEqualTo(first).hasSize(12);
+        assertThat(classReport()).isEqualTo(first).hasSize(13);
         assertThat(first.get("times.csv")).matches("name,milliseconds\r\nalice,\\d+\r\nempty,\r\n");
         assertThat(first.get("class.html")).contains("href=\"reports/alice/report.html\"");
         assertThat(out.resolve("reports/alice/report.html")).exists();
@@ -98,8 +100,10 @@ class BatchTest {
     void anotherSeedOrIsolationIsAnotherGrade() throws IOException {
         handIn("alice", "hers");
         run();
-        BatchOrder otherSeed = new BatchOrder(Swim.LAB, submissions, out, Seed.of(2), "process", 1, false, false);
-        BatchOrder otherIsolation = new BatchOrder(Swim.LAB, submissions, out, Seed.of(1), "none", 1, false, false);
+        BatchOrder otherSeed = new BatchOrder(
+                Swim.LAB, submissions, new RecordedFolder(out, new Backups()), Seed.of(2), "process", 1, false, false);
+        BatchOrder otherIsolation = new BatchOrder(
+                Swim.LAB, submissions, new RecordedFolder(out, new Backups()), Seed.of(1), "none", 1, false, false);
 
         assertThat(run(otherSeed).gradedNow()).hasSize(1);
         assertThat(run(otherIsolation).gradedNow()).hasSize(1);

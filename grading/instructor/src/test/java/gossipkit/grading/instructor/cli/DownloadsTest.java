@@ -3,7 +3,9 @@ package gossipkit.grading.instructor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
@@ -276,14 +278,16 @@ class DownloadsTest {
     /** The batch runs at that time. */
     static String mark(Lab lab, Path in, Instant now, String... options) {
         Path out = in.resolveSibling("out");
-        BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
+        BatchOrder order =
+                new BatchOrder(lab, in, new RecordedFolder(out, new Backups()), Seed.of(1), "process", 0, false, false);
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened = CommandLine.populateCommand(new CourseOptions(), options)
                     .open(
                             KitFolder.find(),
                             order,
                             MarkingScheme.Work.CODE,
-                            new KeptOptions(new ResultsFolder(out, MarkingScheme.Work.CODE), lab, notice -> {}),
+                            new KeptOptions(
+                                    new ResultsFolder(order.results(), MarkingScheme.Work.CODE), lab, notice -> {}),
                             unpacked.folderOf(in),
                             unpacked,
                             now);
@@ -295,7 +299,7 @@ class DownloadsTest {
                 commits.forEach(commit -> enter(commit, lab, book));
             };
             book.choose(compare).forEach(one -> enter(one, lab, book));
-            book.export().write(new OutputFolder(out));
+            book.export().write(order.results());
             StringBuilder screen = new StringBuilder(
                     opened.submissions().naming() + "\n" + book.export().summary(out));
             opened.evidence().forEach(line -> screen.append(line).append('\n'));

@@ -6,6 +6,7 @@ import gossipkit.grading.cli.BootstrapSpecimens;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -305,7 +306,8 @@ class HiddenChecksTest {
                 .containsPattern("grading/kit replay \\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
         String looseFiles = Files.readString(secrets.resolve("reports/bob_7/report.txt"))
                 .replaceFirst("(?s).*kit replay \\S+ \\S+/private/(\\S+).*", "$1");
-        assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly("VersionedRegister.java", "More.java");
+        assertThat(secrets.resolve(looseFiles).toFile().list())
+                .containsOnly(RecordedFolder.RECORD, "VersionedRegister.java", "More.java");
         if (OS.current() != OS.WINDOWS) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets)))
                     .isEqualTo("rwx------");

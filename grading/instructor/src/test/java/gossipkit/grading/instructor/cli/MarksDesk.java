@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
@@ -81,9 +83,11 @@ final class MarksDesk {
     /** Returns the screen. As a part, the tests score 50. */
     String run(MarkingScheme.Work work, Score score, String... options) {
         StringBuilder screen = new StringBuilder();
+        Backups backups = new Backups();
+        RecordedFolder results = new RecordedFolder(out(""), backups);
         GradebookOptions given = CommandLine.populateCommand(new GradebookOptions(), options);
         GradebookOptions.Opened opened = given.open(
-                lab, work, folder.resolve("in"), given.terms(out(""), lab, work, screen::append), Optional.empty());
+                lab, work, folder.resolve("in"), given.terms(results, lab, work, screen::append), Optional.empty());
         opened.keep();
         write("out/reports/Emmy_7/report.html", "");
         Gradebook book = opened.gradebook();
@@ -93,8 +97,8 @@ final class MarksDesk {
         book.enter(EMMY, work, score);
         account = book.accountOf(EMMY).paragraphs();
         sheet = book.export().sheet();
-        book.export().write(new OutputFolder(out("")));
+        book.export().write(results);
         opened.showChanges(screen::append);
-        return screen + book.export().summary(out(""));
+        return screen + book.export().summary(out("")) + String.join("\n", backups.takeNotices());
     }
 }

@@ -6,6 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ class RememberedOptionsTest {
         assertThat(folder.resolve("in-grades/class.json")).content().doesNotContain("noether");
         assertThat(batch("--isolation=none", "--forget=hint,anonymous")).containsOnlyOnce("using --");
         assertThat(folder.resolve("in-grades/class.json")).content().contains("noether");
-        assertThat(folder.resolve("in-grades/terms").toFile().list()).containsOnly("lab.txt", "seed.txt");
+        assertThat(folder.resolve("in-grades/terms").toFile().list())
+                .containsOnly(RecordedFolder.RECORD, "lab.txt", "seed.txt");
     }
 
     private String batch(String... options) {

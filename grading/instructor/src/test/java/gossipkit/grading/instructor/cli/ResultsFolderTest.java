@@ -3,11 +3,13 @@ package gossipkit.grading.instructor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.gradebook.export.UploadRecord;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,30 +96,54 @@ class ResultsFolderTest {
     }
 
     @Test
-    void aFileThatIsSavedOverTheKitsUploadStays() {
+    void aFileThatIsSavedOverTheKitsUploadIsCopied() {
         desk.run(80, roster());
-        Path mine = desk.write("out/gradebook.csv", MINE);
+        desk.write("out/gradebook.csv", MINE);
 
-        assertThatThrownBy(() -> desk.run(80, "--roster=" + mine)).hasMessageContaining("is in the way");
+        assertThat(desk.run(80, roster())).contains(desk.out("replaced/1") + ": gradebook.csv");
 
-        assertThat(mine).hasContent(MINE);
+        assertThat(desk.out("replaced/1/gradebook.csv")).hasContent(MINE);
     }
 
     @Test
-    void aRunThatWasKilledBeforeItRecordedItsUploadsIsRepeated() throws IOException {
+    void aRegradeOfUneditedFilesCopiesNothing() {
+        desk.run(70, roster(), desk.table("adjust", "Emmy,5,appeal"));
+        desk.run(80, roster(), desk.table("adjust", "Emmy,6,appeal"));
+        desk.run(90, "--forget=adjust");
+
+        assertThat(desk.out(Backups.FOLDER)).doesNotExist();
+    }
+
+    @Test
+    void theChecksumsOfFormat12StillShowAnUneditedUpload() throws IOException {
         desk.run(80, roster());
-        Files.delete(desk.out(UploadRecord.FILE));
+        String checksum =
+                new Sha256().add(Files.readAllBytes(desk.out("gradebook.csv"))).hex();
+        desk.write("out/uploads.sha256", checksum + "  gradebook.csv\n");
+        Files.delete(desk.out(RecordedFolder.RECORD));
+
+        assertThat(desk.run(90, roster())).contains("had no checksum");
+
+        assertThat(desk.out("replaced/1/final.csv")).content().contains("80.0");
+        assertThat(desk.out("replaced/1/gradebook.csv")).doesNotExist();
+        assertThat(desk.out("uploads.sha256")).doesNotExist();
+    }
+
+    @Test
+    void aFolderThatHasLostItsChecksumsIsRegraded() throws IOException {
+        desk.run(80, roster());
+        Files.delete(desk.out(RecordedFolder.RECORD));
 
         desk.run(90, roster());
 
         assertThat(desk.out("gradebook.csv")).content().contains("90.0");
+        assertThat(desk.out("replaced/1/gradebook.csv")).content().contains("80.0");
     }
 
     @Test
-    void aTableUnderANameOfTheCohortReportIsNotReplaced() {
+    void aTableThatIsSavedOverTheMarksIsNotReplaced() {
         desk.run(80);
-        desk.write("out/grades.csv", "name,score,folder\nEmmy_7,80.0,Emmy_7");
-        Path table = desk.write("out/scores.csv", "Emmy_7,5,appeal");
+        Path table = desk.write("out/final.csv", "Emmy_7,5,appeal");
 
         assertThatThrownBy(() -> desk.run(80, "--adjust=" + table)).hasMessageContaining("would replace " + table);
     }
@@ -167,7 +193,9 @@ class ResultsFolderTest {
 
     private Optional<Seed> keepSeed(Optional<Seed> given, String... forgotten) {
         KeptOptions kept = new KeptOptions(
-                new ResultsFolder(desk.out(""), MarkingScheme.Work.CODE), Labs.of("versions"), notice -> {});
+                new ResultsFolder(new RecordedFolder(desk.out(""), new Backups()), MarkingScheme.Work.CODE),
+                Labs.of("versions"),
+                notice -> {});
         Stream.of(forgotten).forEach(kept::forget);
         Optional<Seed> seed = kept.seed(given);
         kept.save();

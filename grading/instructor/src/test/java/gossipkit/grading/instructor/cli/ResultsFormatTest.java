@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
@@ -194,7 +195,7 @@ class ResultsFormatTest {
 
         desk.run(80, "--forget=hidden-seed,anonymous");
 
-        assertThat(desk.out("terms").toFile().list()).containsOnly("earlier-gradebook.csv", "lab.txt", "notes.txt");
+        assertThat(desk.out("terms").toFile().list()).containsOnly(RecordedFolder.RECORD, "lab.txt", "notes.txt");
     }
 
     @Test

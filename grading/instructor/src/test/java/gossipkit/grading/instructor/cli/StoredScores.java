@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.TaskPoints;
@@ -49,10 +51,11 @@ public final class StoredScores {
     /** Returns the screen of a batch that runs at that time. */
     public static String batch(Lab lab, Path in, Path out, List<String> options, Instant now) {
         StringBuilder screen = new StringBuilder();
-        BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
+        BatchOrder order =
+                new BatchOrder(lab, in, new RecordedFolder(out, new Backups()), Seed.of(1), "process", 0, false, false);
         CourseOptions given = CommandLine.populateCommand(new CourseOptions(), options.toArray(String[]::new));
-        KeptOptions kept =
-                given.terms(out, lab, Work.CODE, notice -> screen.append(notice).append('\n'));
+        KeptOptions kept = given.terms(
+                order.results(), lab, Work.CODE, notice -> screen.append(notice).append('\n'));
         try (DownloadUnpacker unpacked = new DownloadUnpacker()) {
             GradebookOptions.Opened opened =
                     given.open(KitFolder.find(), order, Work.CODE, kept, unpacked.folderOf(in), unpacked, now);
@@ -67,7 +70,7 @@ public final class StoredScores {
                 enter(one, lab, opened.gradebook());
             }
             opened.evidence().forEach(line -> screen.append(line).append('\n'));
-            opened.gradebook().export().write(new OutputFolder(out));
+            opened.gradebook().export().write(order.results());
             screen.append(opened.gradebook().export().summary(out));
             opened.showChanges(screen::append);
         }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
@@ -109,14 +111,18 @@ class HuntTest {
     @Test
     void aHuntRemembersItsLab() {
         Lab sets = Labs.of("sets");
-        new Hunt(folder, Optional.of(sets), KIT).deal(roster(1), Bug.all(KIT, sets), ANY, 1);
+        new Hunt(new RecordedFolder(folder, new Backups()), Optional.of(sets), KIT)
+                .deal(roster(1), Bug.all(KIT, sets), ANY, 1);
 
-        assertThat(new Hunt(folder, Optional.empty(), KIT).task().lab()).isEqualTo(sets);
+        assertThat(new Hunt(new RecordedFolder(folder, new Backups()), Optional.empty(), KIT)
+                        .task()
+                        .lab())
+                .isEqualTo(sets);
         assertThat(folder.resolve("learners/learner0/HUNT.md"))
                 .content()
                 .contains("`ReplicatedSet.java`", "grading/kit grade sets")
                 .doesNotContain("swim", "@");
-        assertThatThrownBy(() -> new Hunt(folder, Optional.of(Swim.LAB), KIT))
+        assertThatThrownBy(() -> new Hunt(new RecordedFolder(folder, new Backups()), Optional.of(Swim.LAB), KIT))
                 .hasMessageContaining("is about the lab sets");
     }
 
@@ -186,7 +192,7 @@ class HuntTest {
     }
 
     private Hunt hunt(String name) {
-        return new Hunt(folder.resolve(name), Optional.empty(), KIT);
+        return new Hunt(new RecordedFolder(folder.resolve(name), new Backups()), Optional.empty(), KIT);
     }
 
     private List<KnownMutant> bugs(String name, Roster roster) {

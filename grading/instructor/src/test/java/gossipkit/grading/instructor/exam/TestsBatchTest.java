@@ -3,7 +3,9 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -87,7 +89,8 @@ class TestsBatchTest {
     }
 
     private int gradedByABatch(Path out, OwnTestsGrader grader, TestsWorker worker) {
-        BatchOrder order = new BatchOrder(LAB, folder.resolve("in"), out, HIDDEN, "process", 1, false, false);
+        BatchOrder order = new BatchOrder(
+                LAB, folder.resolve("in"), new RecordedFolder(out, new Backups()), HIDDEN, "process", 1, false, false);
         List<Submission> all = Submissions.in(order.folder(), out).all();
         Gradebook gradebook = Schemes.plainGradebook(
                 SubmissionDownload.in(order.folder(), Optional.empty()), MarkingScheme.Work.TESTS);

@@ -3,8 +3,10 @@ package gossipkit.grading.instructor.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
@@ -34,7 +36,9 @@ class PlatformTest {
     void anInstructorsFileStaysAndNothingIsWritten(Platform platform, String file) throws IOException {
         OutputFolder.writeFile(out.resolve(file), "mine");
 
-        assertThatThrownBy(() -> write(platform)).isInstanceOf(UsageError.class).hasMessageContaining("Rename it");
+        assertThatThrownBy(() -> write(platform))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("nothing written: " + out.resolve(file));
         assertThat(out.resolve(file)).hasContent("mine");
         assertThat(CodeSources.filesIn(out)).containsOnlyKeys(file);
     }
@@ -83,6 +87,11 @@ class PlatformTest {
     }
 
     private void write(Platform platform) {
-        platform.write(Checkout.KIT, out, Labs.flagship(), Optional.empty(), Optional.empty());
+        platform.write(
+                Checkout.KIT,
+                new RecordedFolder(out, new Backups()),
+                Labs.flagship(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

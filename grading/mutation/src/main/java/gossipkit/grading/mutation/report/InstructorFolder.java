@@ -1,7 +1,9 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.core.base.Backups;
+import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.OwnFiles;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
@@ -10,7 +12,6 @@ import gossipkit.grading.importer.suggest.SuggestionResult;
 import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.report.platform.Annotations;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,14 +32,13 @@ public final class InstructorFolder {
 
     private static final String SUMMARY = "report.md";
 
-    /** A report's first file is its badge. Earlier releases wrote none. */
-    private static final List<String> RECORDS = List.of(Badge.FILE, History.FILE, "mutation-report.json");
+    /** The files that show that an earlier release has written a report. */
+    private static final List<String> WITNESSES = List.of(Badge.FILE, History.FILE, "mutation-report.json");
 
     private static final List<String> FILES_OF_LAB =
             List.of(Badge.FILE, "report.html", SUMMARY, "mutation-report.json", "mutation-report.html", "mutants.json");
 
-    private final Path out;
-    private final OutputFolder top;
+    private final RecordedFolder top;
     private final Optional<BaselineFile> committed = BaselineFile.ofCourse();
     private final Map<Lab, History> histories = new LinkedHashMap<>();
     private String summaryHead = "";
@@ -47,9 +47,8 @@ public final class InstructorFolder {
      * @param out made if it is not there
      * @throws gossipkit.grading.core.base.UsageError if it cannot be written to, or a history cannot be read
      */
-    public InstructorFolder(Path out) {
-        this.out = out;
-        top = OutputFolder.ownerOnly(out);
+    public InstructorFolder(Path out, Backups backups) {
+        top = new RecordedFolder(OutputFolder.ownerOnly(out).path(), backups);
         Labs.allWhole().forEach(lab -> histories.put(lab, History.in(out.resolve(lab.id()))));
         // Unless it is a copy, the history at the top may have reports of several labs. It does not name them, and
         // two labs can have the same checks, so the lab is guessed only then, and never for one with its own history.
@@ -76,15 +75,18 @@ public final class InstructorFolder {
 
     /** Refuses to go on if the report on those labs would replace or delete somebody else's file. */
     public void requireOwnFiles(List<Lab> labs, boolean withSuggestions) {
-        OwnFiles.require(out, RECORDS, List.of(INDEX, SurvivorAnnotations.FILE, CourseFolder.BASELINE));
-        Stream.concat(Stream.of(out), labs.stream().map(lab -> out.resolve(lab.id())))
-                .forEach(folder -> {
-                    OwnFiles.require(folder, Files::isDirectory);
-                    OwnFiles.require(folder, RECORDS, FILES_OF_LAB);
-                    if (withSuggestions) {
-                        SuggestionResult.requireOwnFiles(folder.resolve(SuggestedTests.FOLDER));
-                    }
-                });
+        claim(top, List.of(INDEX, SurvivorAnnotations.FILE, CourseFolder.BASELINE), withSuggestions);
+        labs.forEach(lab -> claim(folderOf(lab), List.of(), withSuggestions));
+    }
+
+    private static void claim(RecordedFolder folder, List<String> more, boolean withSuggestions) {
+        EarlierOutput.claim(
+                folder,
+                WITNESSES,
+                Stream.concat(more.stream(), FILES_OF_LAB.stream()).toList());
+        if (withSuggestions) {
+            SuggestionResult.requireOwnFiles(folder.folder(SuggestedTests.FOLDER));
+        }
     }
 
     /** Withdraws the last report's badges and annotations, which would be stale if this command were interrupted. */
@@ -191,17 +193,17 @@ public final class InstructorFolder {
         top.write(INDEX, CoursePage.of(compared));
     }
 
-    private OutputFolder folderOf(Lab lab) {
-        return new OutputFolder(out.resolve(lab.id()));
+    private RecordedFolder folderOf(Lab lab) {
+        return top.folder(lab.id());
     }
 
-    private static void write(OutputFolder folder, InstructorReport report, String index, String summary) {
+    private static void write(RecordedFolder folder, InstructorReport report, String index, String summary) {
         String schema = SchemaJson.of(report);
         folder.write("report.html", InstructorPage.of(report, index));
         folder.write(SUMMARY, summary);
         folder.write("mutation-report.json", schema);
         folder.write("mutation-report.html", ElementsPage.of(report, schema));
         folder.write("mutants.json", MatrixJson.of(report.matrix()));
-        report.suggested().ifPresent(tests -> tests.found().write(folder.path().resolve(SuggestedTests.FOLDER)));
+        report.suggested().ifPresent(tests -> tests.found().write(folder.folder(SuggestedTests.FOLDER)));
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitResults;
@@ -21,7 +22,7 @@ class BadgeTest {
 
     @Test
     void itShowsBothScoresWithoutExcludedMutants() throws Exception {
-        new InstructorFolder(out).write(List.of(report));
+        new InstructorFolder(out, new Backups()).write(List.of(report));
 
         assertThat(shown()).isEqualTo("written 50.0 %, PIT 50.0 %");
     }
@@ -35,7 +36,7 @@ class BadgeTest {
 
     @Test
     void anInterruptedRunLeavesNoNumber() throws Exception {
-        InstructorFolder folder = new InstructorFolder(out);
+        InstructorFolder folder = new InstructorFolder(out, new Backups());
         folder.write(List.of(report));
 
         folder.begin(List.of(report.lab()));

@@ -3,6 +3,7 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
@@ -177,7 +178,7 @@ class HistoryTest {
 
     private List<String> describe(Status other) {
         InstructorReport report = SmallReport.report(List.of(SmallReport.ANSWERS), other);
-        return new InstructorFolder(folder).describe(new WrittenScore(report.matrix()));
+        return new InstructorFolder(folder, new Backups()).describe(new WrittenScore(report.matrix()));
     }
 
     private static Snapshot snapshot(Status other) {
@@ -185,7 +186,7 @@ class HistoryTest {
     }
 
     private InstructorReport write(Status other) {
-        return new InstructorFolder(folder)
+        return new InstructorFolder(folder, new Backups())
                 .write(List.of(SmallReport.report(List.of(SmallReport.ANSWERS), other)))
                 .get(0);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
@@ -47,8 +48,8 @@ class InstructorPageTest {
         MutantRun run = new MutantRun(kit.subjects(), kit.grader(Swim.LAB), 1, 1);
         InstructorReport report = new LabAnalysis(new KitFolder(cache), new Subjects().find("solution"), some, run)
                 .report(SmallReport.NO_PIT, (done, total) -> {});
-        new InstructorFolder(real).write(List.of(report));
-        new InstructorFolder(hostile).write(List.of(SmallReport.report()));
+        new InstructorFolder(real, new Backups()).write(List.of(report));
+        new InstructorFolder(hostile, new Backups()).write(List.of(SmallReport.report()));
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.analysis.Witness;
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.mutation.Exclusion;
@@ -143,7 +144,7 @@ class InstructorReportTest {
     void thePageBeforeTheVariantsSaysSoAndLeavesNoHistory(@TempDir Path out) {
         PitFindings early =
                 new PitFindings(report.pit().reference(), List.of(PitOutcome.missing("variant bits", true)));
-        InstructorFolder folder = new InstructorFolder(out);
+        InstructorFolder folder = new InstructorFolder(out, new Backups());
 
         folder.writePreliminary(List.of(report.with(early.beforeVariants())));
 
@@ -157,7 +158,7 @@ class InstructorReportTest {
 
     @Test
     void anEarlyPageSaysThatItIsIncompleteAndHowTheScoreHasMoved(@TempDir Path out) {
-        InstructorFolder folder = new InstructorFolder(out);
+        InstructorFolder folder = new InstructorFolder(out, new Backups());
         InstructorReport before = SmallReport.report(List.of(), Status.SURVIVED);
         InstructorReport after = SmallReport.report(List.of(SmallReport.ANSWERS), Status.KILLED);
         folder.write(List.of(before));

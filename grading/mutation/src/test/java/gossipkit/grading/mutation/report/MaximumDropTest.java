@@ -3,6 +3,7 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.PitFindings;
@@ -136,11 +137,11 @@ class MaximumDropTest {
     }
 
     private void write(InstructorReport report) {
-        new InstructorFolder(out).write(List.of(report));
+        new InstructorFolder(out, new Backups()).write(List.of(report));
     }
 
     private List<String> compare(String points, InstructorReport report) {
-        return new MaximumDrop(new BigDecimal(points)).failures(report, new InstructorFolder(out));
+        return new MaximumDrop(new BigDecimal(points)).failures(report, new InstructorFolder(out, new Backups()));
     }
 
     private static InstructorReport report(PitOutcome reference, PitOutcome... variants) {

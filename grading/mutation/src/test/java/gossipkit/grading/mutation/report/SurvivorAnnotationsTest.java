@@ -2,6 +2,7 @@ package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
@@ -29,7 +30,7 @@ class SurvivorAnnotationsTest {
 
     @Test
     void tenAreMarkedAndTheNewOnesComeFirst() throws IOException {
-        new InstructorFolder(folder).write(List.of(report(Status.KILLED, "ABCDEFGHIJKL", "A")));
+        new InstructorFolder(folder, new Backups()).write(List.of(report(Status.KILLED, "ABCDEFGHIJKL", "A")));
 
         List<String> lines = annotations(report(Status.SURVIVED, "ABCDEFGHIJKLLM", "AB"));
 
@@ -48,7 +49,7 @@ class SurvivorAnnotationsTest {
     @Test
     void noSurvivorIsNewAfterAReportThatDidNotListThoseOfVariants() throws IOException {
         InstructorReport report = report(Status.KILLED, "A", "AB");
-        new InstructorFolder(folder).write(List.of(report));
+        new InstructorFolder(folder, new Backups()).write(List.of(report));
         Path history = folder.resolve("swim").resolve(History.FILE);
         Files.writeString(history, Files.readString(history).replaceAll(",\"variantSurvivors\":.*\"]", ""));
 
@@ -86,7 +87,7 @@ class SurvivorAnnotationsTest {
     }
 
     private List<String> annotations(InstructorReport report) throws IOException {
-        new InstructorFolder(folder)
+        new InstructorFolder(folder, new Backups())
                 .writeForJob(List.of(report), List.of(), new SourceRepository(Checkout.KIT, folder));
         return Files.readAllLines(folder.resolve("annotations.txt"));
     }

@@ -1,6 +1,5 @@
 package gossipkit.grading.report.owntests;
 
-import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.marking.Mark;
@@ -25,10 +24,6 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 
     public Page page() {
         return Page.of("Own tests: " + report.subject()).withStyle("classreport.css");
-    }
-
-    public void write(OutputFolder folder) {
-        contents().forEach(folder::write);
     }
 
     /** The text of each file, by its name. */

@@ -1,5 +1,7 @@
 package gossipkit.grading.report.platform;
 
+import gossipkit.grading.core.base.EarlierOutput;
+import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.html.ReportPage;
@@ -53,6 +55,16 @@ public final class ReportFiles {
         files.put("gradescope.json", GradescopeReport.of(report, commands, hintSteps, mark, account));
         files.put("classroom.json", ClassroomReport.of(report, commands, hintSteps, mark, account));
         return Collections.unmodifiableMap(files);
+    }
+
+    /**
+     * Writes the reports of a command that grades one submission, the text of each by its name.
+     *
+     * @throws UsageError if one of the names is taken by somebody else's file; then nothing is written
+     */
+    public static void write(RecordedFolder folder, Map<String, String> files) {
+        EarlierOutput.claim(folder, List.of("report.json", "tests.json"), files.keySet());
+        folder.write(files);
     }
 
     /**

@@ -97,7 +97,7 @@ class OwnTestsReportTest {
 
     @Test
     void eachFormTellsTheRulesAndWhatIsLeftOut(@TempDir Path folder) {
-        new OwnTestsFiles(REPORT, List.of()).write(new OutputFolder(folder));
+        new OwnTestsFiles(REPORT, List.of()).contents().forEach(new OutputFolder(folder)::write);
 
         assertThat(folder.resolve("tests.txt"))
                 .content()
@@ -126,7 +126,7 @@ class OwnTestsReportTest {
 
     @Test
     void withoutNamesNoFileTellsAMutantButAllTellTheSameScore(@TempDir Path folder) {
-        new OwnTestsFiles(REPORT.withoutMutantNames(), List.of()).write(new OutputFolder(folder));
+        new OwnTestsFiles(REPORT.withoutMutantNames(), List.of()).contents().forEach(new OutputFolder(folder)::write);
 
         assertThat(folder.toFile().listFiles())
                 .hasSize(4)
