@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.gradebook.RandomClass.Person;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A model of an assignment in Moodle 4.5: how it exports its worksheet, and how it reads what is uploaded. */
+/** A model of an assignment in Moodle 5.3: how it exports its worksheet, and how it reads what is uploaded. */
 final class FakeMoodle {
 
     private static final List<String> HEADER = List.of(
@@ -113,7 +115,11 @@ final class FakeMoodle {
         for (List<String> row : rows.subList(1, rows.size())) {
             int id = Integer.parseInt(row.get(0).substring("Participant ".length()));
             if (ticked || !grades.containsKey(id)) {
-                grades.put(id, row.get(HEADER.indexOf("Grade")));
+                BigDecimal grade = new BigDecimal(row.get(HEADER.indexOf("Grade")));
+                // Moodle 5.3 skips a grade of 0, but takes its comment.
+                if (grade.signum() != 0) {
+                    grades.put(id, grade.setScale(2, RoundingMode.HALF_UP).toPlainString());
+                }
                 comments.put(id, row.get(HEADER.indexOf("Feedback comments")));
             }
         }

@@ -34,6 +34,7 @@ class MoodleUploadTest {
     private static final String EMMY = "Emmy Noether_7_assignsubmission_file";
     private static final String KURT = "Kurt Godel_8_assignsubmission_file";
     private static final String PASSED = "passed: 87.5 of 100";
+    private static final String ZERO = "Emmy Noether,-100,copied";
     private static final String BOX = "modified more recently";
 
     @TempDir
@@ -52,6 +53,48 @@ class MoodleUploadTest {
         assertThat(uploaded(course)).containsExactly("Participant 8,Kurt Godel,Submitted,17.50,20,Yes,3 May," + PASSED);
         assertThat(course.summary())
                 .contains("2 marks written", "1 is on the platform already", "(1 changed row)", BOX);
+    }
+
+    @Test
+    void onlyTheUploadHasAMillionthInPlaceOfZero() throws IOException {
+        TestCourse course = emmy("Submitted", "4.00", "Yes", "")
+                .exported(0, "4.00", PASSED)
+                .handIn(EMMY)
+                .adjust(ZERO);
+
+        assertThat(uploaded(course).getFirst()).startsWith("Participant 7,Emmy Noether,Submitted,0.000001,20,");
+        assertThat(course.summary()).contains("4.00 -> 0.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.00", "0", "'0,00000'", "0.000001", "1E-06"})
+    void anExportedZeroIsTheKitsOwnInEachSpelling(String cell) throws IOException {
+        String worksheet = "Identifier|Full name|Grade|Maximum grade\nParticipant 7|Emmy Noether|" + cell + "|20";
+        TestCourse same = course(worksheet).exported(0, "0.00", "").handIn(EMMY).adjust(ZERO);
+        TestCourse better = course(worksheet).exported(0, "0.00", "").handIn(EMMY);
+
+        assertThat(uploaded(same)).isEmpty();
+        assertThat(same.summary()).contains("1 is on the platform already");
+        assertThat(uploaded(better)).containsExactly("Participant 7,Emmy Noether,17.50,20");
+    }
+
+    @Test
+    void aZeroThatMoodleHasSkippedIsUploadedAgain() throws IOException {
+        TestCourse course = emmy("Submitted", "", "Yes", "not graded")
+                .exported(0, "0.00", "not graded")
+                .handIn(EMMY)
+                .adjust(ZERO);
+
+        assertThat(uploaded(course).getFirst()).contains(",0.000001,");
+    }
+
+    @Test
+    void aScaleMayHaveAnItemCalledZero() throws IOException {
+        TestCourse course = course("Identifier|Full name|Grade|Scale\nParticipant 7|Emmy Noether||0   1")
+                .handIn(EMMY)
+                .adjust(ZERO);
+
+        assertThat(uploaded(course).getFirst()).startsWith("Participant 7,Emmy Noether,0,");
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,6 +82,7 @@ public final class ImportFile {
         this.comments = roster.indexOf(COMMENTS);
         this.omitsComments = comments != column.index() && roster.hasGuessedLetters(comments);
         this.isAllOrNothing = roster.rows().stream()
+                .filter(format.learnerRows())
                 .map(row -> row.cell(column.index()))
                 .filter(cell -> CellNumbers.parse(cell).orElse(BigDecimal.ZERO).signum() != 0)
                 .allMatch(cell -> column.shows(cell, column.cell(Points.of(100), true)));
@@ -224,9 +226,10 @@ public final class ImportFile {
         return comments >= 0 && comments != column.index() && !omitsComments;
     }
 
-    /** Writes the whole roster, with those marks in it. */
+    /** Writes the whole roster, with those marks in it. A platform gets no row that it could not import. */
     void write(Path file, Map<Learner, Mark> marks) throws IOException {
-        write(file, marks, row -> true);
+        Predicate<InputRow> isKept = format.learnerRows();
+        write(file, marks, row -> isKept.test(format.table().rows().get(row)));
     }
 
     /** Writes the header, any row with the maximum, and only the rows with those marks. */
@@ -256,10 +259,10 @@ public final class ImportFile {
 
     /** The mark and the comment, by their columns. */
     private Map<Integer, String> cellsOf(Learner learner, Mark mark) {
+        String cell = format.cellFor(written(mark), column);
         return hasComments()
-                ? Map.of(
-                        column.index(), written(mark), comments, cellOf(learner).commentWith(remarkOf(mark)))
-                : Map.of(column.index(), written(mark));
+                ? Map.of(column.index(), cell, comments, cellOf(learner).commentWith(remarkOf(mark)))
+                : Map.of(column.index(), cell);
     }
 
     private List<String> line(List<Integer> columns, List<String> cells, Map<Integer, String> newCells) {

@@ -1,9 +1,11 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
@@ -20,10 +22,18 @@ record BlackboardExport(Table table) implements RosterFormat {
     private static final Pattern UNGRADED_ATTEMPT =
             Pattern.compile("(?i)^(?:Needs Grading|Needs Marking|In Progress) ?(?:\\((.*)\\))?$");
 
+    private static final Column USERNAME = Column.text("Username");
+
     static Optional<RosterFormat> recognise(Table table) {
         return Optional.<RosterFormat>of(new BlackboardExport(table))
-                .filter(export -> export.has(Column.text("Username"))
-                        && table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()));
+                .filter(export ->
+                        export.has(USERNAME) && table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()));
+    }
+
+    @Override
+    public Predicate<InputRow> learnerRows() {
+        int username = table.indexOf(USERNAME);
+        return row -> !row.cell(username).isEmpty();
     }
 
     @Override

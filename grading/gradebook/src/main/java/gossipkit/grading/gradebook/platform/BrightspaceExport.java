@@ -1,9 +1,11 @@
 package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +22,12 @@ record BrightspaceExport(Table table) implements RosterFormat {
     static Optional<RosterFormat> recognise(Table table) {
         return Optional.<RosterFormat>of(new BrightspaceExport(table))
                 .filter(export -> export.has(IDS) && export.has(END_OF_LINE));
+    }
+
+    @Override
+    public Predicate<InputRow> learnerRows() {
+        List<Integer> ids = table.indexesOf(IDS);
+        return row -> ids.stream().anyMatch(id -> !row.cell(id).isEmpty());
     }
 
     @Override

@@ -6,7 +6,10 @@ import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The export of Canvas's gradebook. */
@@ -17,6 +20,7 @@ public record CanvasExport(Table table) implements RosterFormat {
 
     private static final Column SECTION = Column.text("Section");
 
+    private static final Column LOGIN = Column.text("SIS Login ID");
     private static final Column STUDENT = Column.text("Student", "LastName");
     private static final Column CANVAS_IDS = Column.text("Integration ID", "Root Account");
 
@@ -37,6 +41,33 @@ public record CanvasExport(Table table) implements RosterFormat {
     @Override
     public boolean hasPlatformIds() {
         return true;
+    }
+
+    /** Each learner has a number. In a row such as "Total" that may be a count, but the row has no section or login. */
+    @Override
+    public Predicate<InputRow> learnerRows() {
+        PersonColumns columns = new PersonColumns(table);
+        Set<String> testStudents = testStudents();
+        int section = table.indexOf(SECTION);
+        int login = table.indexOf(LOGIN);
+        return row -> {
+            String number = columns.platformNumber(row);
+            boolean isSummary = row.cell(section).isEmpty()
+                    && row.cell(login).isEmpty()
+                    && Stream.of(columns.name(row), row.cell(columns.platformIdColumn()))
+                            .anyMatch(SummaryRow::isLabel);
+            return !number.isEmpty() && !isSummary && !testStudents.contains(number);
+        };
+    }
+
+    @Override
+    public Set<String> testStudents() {
+        PersonColumns columns = new PersonColumns(table);
+        int login = table.indexOf(LOGIN);
+        return table.rows().stream()
+                .filter(row -> CanvasTestStudent.is(columns.name(row), row.cell(login)))
+                .map(columns::platformNumber)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

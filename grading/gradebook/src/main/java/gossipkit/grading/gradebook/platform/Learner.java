@@ -49,15 +49,20 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
                 || ids.stream().anyMatch(other -> Roster.withoutZeros(other).isPresent());
     }
 
+    /** Whether the id is an e-mail address. A mention such as {@code @ada} is a login. */
+    static boolean isAddress(String id) {
+        return Logins.loginIn(id).contains("@");
+    }
+
     /** The words of the name; none if the roster has no name. */
     List<String> nameWords() {
         return named ? NormalizedWords.of(name) : List.of();
     }
 
-    /** The other ids, and what stands before the @ of each e-mail address. */
+    /** The other ids, and the login in each e-mail address, mention or URL of a profile. */
     public Stream<String> idsAndLogins() {
         return ids.stream()
-                .flatMap(other -> Stream.of(other, other.split("@", 2)[0]))
+                .flatMap(other -> Stream.of(other, Logins.loginIn(other).split("@", 2)[0]))
                 .distinct();
     }
 
@@ -100,7 +105,7 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
                 .toList();
         boolean hasFullName = named && words.containsAll(nameWords());
         boolean hasMore = words.contains(id)
-                || found.stream().anyMatch(other -> other.contains("@") || NamePartMatcher.isIdLike(other));
+                || found.stream().anyMatch(other -> isAddress(other) || NamePartMatcher.isIdLike(other));
         return !found.isEmpty() && !hasFullName && !hasMore;
     }
 

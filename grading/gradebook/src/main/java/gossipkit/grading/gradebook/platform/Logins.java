@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -41,8 +42,11 @@ public final class Logins {
             List.of(),
             "the header must be name, login; or that of a classroom's roster, with identifier and github_username");
 
-    /** What precedes a login that was copied from a mention or from the address of a profile. */
-    private static final Pattern PREFIX = Pattern.compile("^(@|https://[^/]+/)");
+    private static final String HOST = "(?:https?://[^/]+|[\\w.-]+\\.[a-z]{2,})/";
+
+    /** A mention, or the URL of a profile. A longer path does not say which of its parts is the login. */
+    private static final Pattern COPIED_LOGIN =
+            Pattern.compile("(?i)(?:" + HOST + ")?@?(?<login>[\\w.-]+)/*(?:\\?\\w+=.*)?");
 
     private final Roster roster;
     private final Map<String, Learner> owners = new HashMap<>();
@@ -68,26 +72,26 @@ public final class Logins {
         RowLearnerMatcher names =
                 new RowLearnerMatcher(roster, table, learnerColumns(table, column), name -> Optional.empty());
         table.titles().forEach(title -> names.checkTitle(title, unknown));
-        Function<InputRow, String> loginIn = row -> keyOf(withoutPrefix(PersonColumns.id(row, column)));
+        Function<InputRow, String> keyIn = row -> keyOf(loginIn(PersonColumns.id(row, column)));
         List<InputRow> rows = table.rows().stream()
-                .filter(row -> !NormalizedWords.key(loginIn.apply(row)).isEmpty())
+                .filter(row -> !NormalizedWords.key(keyIn.apply(row)).isEmpty())
                 .filter(row -> names.nameIn(row).isPresent())
                 .toList();
         for (InputRow row : names.withoutUnknown(rows, any -> true, unknown)) {
             Learner learner = names.learnerIn(row);
-            Learner owner = owners.getOrDefault(loginIn.apply(row), learner);
+            Learner owner = owners.getOrDefault(keyIn.apply(row), learner);
             if (!owner.equals(learner)) {
                 throw row.wrong(
                         column,
                         "is the login of " + Harmless.name(roster.labelOf(owner))
                                 + " in an earlier line: correct one of them");
             }
-            add(withoutPrefix(PersonColumns.id(row, column)), learner);
+            add(loginIn(PersonColumns.id(row, column)), learner);
         }
         rows.stream()
-                .filter(row -> !owners.containsKey(loginIn.apply(row)))
-                .forEach(row ->
-                        strangers.put(loginIn.apply(row), names.nameIn(row).orElseThrow()));
+                .filter(row -> !owners.containsKey(keyIn.apply(row)))
+                .forEach(
+                        row -> strangers.put(keyIn.apply(row), names.nameIn(row).orElseThrow()));
     }
 
     /** In GitHub Classroom's roster, "name" is whatever the learner has typed into the profile. */
@@ -116,8 +120,10 @@ public final class Logins {
                 .toList();
     }
 
-    static String withoutPrefix(String cell) {
-        return PREFIX.matcher(cell).replaceFirst("");
+    /** The login in {@code @ada} or {@code https://github.com/ada/}. Other text is returned as it is. */
+    static String loginIn(String cell) {
+        Matcher copied = COPIED_LOGIN.matcher(cell);
+        return copied.matches() ? copied.group("login") : cell;
     }
 
     public boolean isEmpty() {

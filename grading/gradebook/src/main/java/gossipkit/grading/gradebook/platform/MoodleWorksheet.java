@@ -2,6 +2,7 @@ package gossipkit.grading.gradebook.platform;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.table.CellNumbers;
 import gossipkit.grading.gradebook.table.Column;
 import gossipkit.grading.gradebook.table.InputRow;
 import gossipkit.grading.gradebook.table.NormalizedWords;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +26,11 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
 
     /** Matches Moodle's word, normalised, for a learner whose name it hides. */
     private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
+
+    private static final Pattern PARTICIPANT_ID = Pattern.compile(PARTICIPANT + "\\d+");
+
+    /** Moodle 5.3 skips an imported 0 (MDL-86007). It takes this number, which is 0 in its five decimals. */
+    private static final BigDecimal IMPORTABLE_ZERO = new BigDecimal("0.000001");
 
     private static final Column GRADE = Column.text("Grade", "Bewertung", "Note", "Calificación");
     private static final Column IDENTIFIER = Column.text("Identifier");
@@ -68,11 +75,29 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
 
     static Optional<RosterFormat> recognise(Table table) {
         MoodleWorksheet sheet = new MoodleWorksheet(table);
+        return sheet.has(GRADE) && (sheet.has(IDENTIFIER) || sheet.hasParticipants())
+                ? Optional.of(sheet)
+                : Optional.empty();
+    }
+
+    private boolean hasParticipants() {
+        return table.rows().stream().anyMatch(participantRows());
+    }
+
+    private Predicate<InputRow> participantRows() {
         int id = new PersonColumns(table).platformIdColumn();
-        boolean hasParticipants = table.rows().stream()
-                .limit(1)
-                .anyMatch(row -> NormalizedWords.key(row.cell(id)).matches(PARTICIPANT + "\\d+"));
-        return sheet.has(GRADE) && (hasParticipants || sheet.has(IDENTIFIER)) ? Optional.of(sheet) : Optional.empty();
+        return row -> PARTICIPANT_ID.matcher(NormalizedWords.key(row.cell(id))).matches();
+    }
+
+    /** Moodle identifies a learner as "Participant 7". Where a site has changed that word, the number must do. */
+    @Override
+    public Predicate<InputRow> learnerRows() {
+        if (hasParticipants()) {
+            return participantRows();
+        }
+        PersonColumns columns = new PersonColumns(table);
+        return row ->
+                !columns.platformNumber(row).isEmpty() && !SummaryRow.isLabel(row.cell(columns.platformIdColumn()));
     }
 
     /** Whether the name is Moodle's placeholder for an anonymous learner. */
@@ -94,18 +119,18 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
     public MarkColumn column(String assignment) {
         int grade = table.indexOf(GRADE);
         int maxIndex = table.indexOf(MAXIMUM);
+        List<InputRow> learners = table.rows().stream().filter(learnerRows()).toList();
         if (maxIndex < 0 && table.indexOf(SCALE) >= 0) {
-            PassScale scale = PassScale.of(table.rows().get(0), table.indexOf(SCALE));
+            PassScale scale = PassScale.of(learners.getFirst(), table.indexOf(SCALE));
             return new MarkColumn(grade, table.header().get(grade), RECORD_ID, Optional.empty(), 0, Optional.of(scale));
         }
         if (maxIndex < 0) {
             throw new UsageError(table.source() + " has no column Maximum grade or Scale: grade this assignment in"
                     + " points, or with a scale of two items");
         }
-        List<InputRow> rows = table.rows().stream()
-                .filter(row -> !row.cell(maxIndex).isEmpty())
-                .toList();
-        InputRow first = rows.isEmpty() ? table.rows().get(0) : rows.get(0);
+        List<InputRow> rows =
+                learners.stream().filter(row -> !row.cell(maxIndex).isEmpty()).toList();
+        InputRow first = rows.isEmpty() ? learners.getFirst() : rows.getFirst();
         BigDecimal maximum = MarkColumn.maximumIn(first, maxIndex);
         for (InputRow row : rows) {
             if (row.number(maxIndex).compareTo(maximum) != 0) {
@@ -128,6 +153,23 @@ public record MoodleWorksheet(Table table) implements RosterFormat {
                 .filter(index -> !table.header().get(index).isEmpty())
                 .boxed()
                 .toList();
+    }
+
+    @Override
+    public String cellFor(String mark, MarkColumn column) {
+        return column.scale().isEmpty() && isNumber(mark, BigDecimal.ZERO) ? IMPORTABLE_ZERO.toPlainString() : mark;
+    }
+
+    /** The kit's own upload may serve as the roster. */
+    @Override
+    public String markIn(String cell) {
+        return isNumber(cell, IMPORTABLE_ZERO) ? "0" : cell;
+    }
+
+    private static boolean isNumber(String cell, BigDecimal number) {
+        return CellNumbers.parse(cell)
+                .filter(value -> value.compareTo(number) == 0)
+                .isPresent();
     }
 
     @Override

@@ -227,6 +227,6 @@ public final class NamePartMatcher {
     }
 
     private static boolean hasAddress(Collection<String> texts) {
-        return texts.stream().anyMatch(text -> text.contains("@"));
+        return texts.stream().anyMatch(Learner::isAddress);
     }
 }

@@ -159,6 +159,11 @@ public final class PersonColumns {
         return platformIds.isEmpty() ? -1 : platformIds.get(0);
     }
 
+    /** The digits of the row's id on the platform; empty if it has none. */
+    String platformNumber(InputRow row) {
+        return id(row, platformIdColumn()).replaceAll("\\D", "");
+    }
+
     /** Whether that column may hold the platform's number. A student number that equals it is a coincidence. */
     boolean mayBeOfPlatform(int column) {
         return platformIds.contains(column);

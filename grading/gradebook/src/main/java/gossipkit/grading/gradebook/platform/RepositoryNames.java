@@ -33,7 +33,7 @@ public final class RepositoryNames {
         NUMBER;
 
         static Shape of(String id) {
-            return id.indexOf('@') > 0 ? ADDRESS : Roster.withoutZeros(id).isPresent() ? NUMBER : WORD;
+            return Learner.isAddress(id) ? ADDRESS : Roster.withoutZeros(id).isPresent() ? NUMBER : WORD;
         }
     }
 
@@ -104,6 +104,6 @@ public final class RepositoryNames {
     }
 
     private String cell(Learner learner, int column) {
-        return Logins.withoutPrefix(format.idIn(PersonColumns.id(format.rowOf(learner), column)));
+        return Logins.loginIn(format.idIn(PersonColumns.id(format.rowOf(learner), column)));
     }
 }

@@ -58,7 +58,9 @@ public final class Roster {
     public static Roster of(Table table) {
         RosterFormat format = LearningPlatform.formatOf(table);
         PersonColumns columns = new PersonColumns(table);
+        Predicate<InputRow> isLearner = format.learnerRows();
         List<Learner> learners = IntStream.range(0, table.rows().size())
+                .filter(row -> isLearner.test(table.rows().get(row)))
                 .boxed()
                 .flatMap(row -> format.learner(columns, table.rows().get(row), row).stream())
                 .filter(learner -> !SummaryRow.is(learner))
@@ -97,7 +99,7 @@ public final class Roster {
         });
         Stream.concat(
                         Stream.of(learner.toString(), learner.name()),
-                        learner.ids().stream().filter(id -> id.contains("@")))
+                        learner.ids().stream().filter(Learner::isAddress))
                 .map(text -> text.toLowerCase(Locale.ROOT))
                 .distinct()
                 .forEach(text -> byExactText

@@ -7,6 +7,8 @@ import gossipkit.grading.gradebook.table.Table;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -82,9 +84,14 @@ public interface RosterFormat {
         return cell;
     }
 
-    /** An exported mark, without what the platform adds to it. */
+    /** An exported mark, without what the platform or {@link #cellFor} adds to it. */
     default String markIn(String cell) {
         return cell;
+    }
+
+    /** The cell from which the platform imports that mark. */
+    default String cellFor(String mark, MarkColumn column) {
+        return mark;
     }
 
     /** The text of the file that the platform imports, in pieces. */
@@ -125,12 +132,20 @@ public interface RosterFormat {
         return row.cells().stream().anyMatch(POINTS_POSSIBLE.asMatchPredicate());
     }
 
-    /** Who stands in that row; nobody in those that describe the assignments. */
+    /** Accepts the rows that identify a learner as the platform does. A plain table has no such rule. */
+    default Predicate<InputRow> learnerRows() {
+        return _ -> true;
+    }
+
+    /** The platform's numbers of the accounts with which teachers see the course as a learner does. */
+    default Set<String> testStudents() {
+        return Set.of();
+    }
+
+    /** Who stands in one of the {@link #learnerRows}; nobody in the row that has the maximum. */
     default Optional<Learner> learner(PersonColumns columns, InputRow row, int number) {
-        String id = !hasPlatformIds()
-                ? ""
-                : PersonColumns.id(row, columns.platformIdColumn()).replaceAll("\\D", "");
-        if (isPointsPossible(row) || hasPlatformIds() && id.isEmpty()) {
+        String id = hasPlatformIds() ? columns.platformNumber(row) : "";
+        if (isPointsPossible(row)) {
             return Optional.empty();
         }
         List<String> ids = columns.idColumns().stream()

@@ -285,7 +285,7 @@ public final class RowLearnerMatcher {
     }
 
     private static boolean areSameKind(String one, String other) {
-        return one.contains("@") && other.contains("@")
+        return Learner.isAddress(one) && Learner.isAddress(other)
                 || Roster.withoutZeros(one).isPresent()
                         && Roster.withoutZeros(other).isPresent();
     }

@@ -7,6 +7,7 @@ import gossipkit.grading.gradebook.platform.DownloadName;
 import gossipkit.grading.gradebook.platform.DownloadNaming;
 import gossipkit.grading.gradebook.platform.LearningPlatform;
 import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RosterFormat;
 import gossipkit.tests.story.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +33,8 @@ import java.util.stream.Collectors;
  * @param uploads the files and folders to grade, by submission name and then by file name
  * @param names the parsed names of each submission's entries, including earlier attempts; the latest comes first
  * @param attempts the files of each attempt whose name tells its time, by submission
- * @param leftOut the entries that are no submissions: receipts, indexes, online text, and hidden system files
+ * @param leftOut the entries that are no submissions: receipts, indexes, online text, hidden system files, and the
+ *     uploads of Canvas's test student
  */
 public record SubmissionDownload(
         SortedMap<String, SortedMap<String, Path>> uploads,
@@ -80,10 +84,20 @@ public record SubmissionDownload(
         Map<String, DownloadName> names = LearningPlatform.namesOf(visible, roster);
         List<LearningPlatform> platforms =
                 names.values().stream().map(DownloadName::platform).distinct().toList();
-        Map<Boolean, List<Path>> skipped = entries.stream()
-                .collect(Collectors.partitioningBy(
-                        entry -> isHiddenOrText(nameOf(entry)) || isIndex(nameOf(entry), platforms)));
+        Set<String> ofTestStudents = ofTestStudents(names, roster);
+        Predicate<String> isSkipped =
+                name -> isHiddenOrText(name) || isIndex(name, platforms) || ofTestStudents.contains(name);
+        Map<Boolean, List<Path>> skipped =
+                entries.stream().collect(Collectors.partitioningBy(entry -> isSkipped.test(nameOf(entry))));
         return group(skipped.get(false), names, namesOf(skipped.get(true)));
+    }
+
+    private static Set<String> ofTestStudents(Map<String, DownloadName> names, Optional<Roster> roster) {
+        Set<String> numbers =
+                roster.flatMap(Roster::format).map(RosterFormat::testStudents).orElse(Set.of());
+        return names.keySet().stream()
+                .filter(entry -> names.get(entry).id().filter(numbers::contains).isPresent())
+                .collect(Collectors.toSet());
     }
 
     private static SubmissionDownload group(List<Path> entries, Map<String, DownloadName> names, List<String> leftOut) {

@@ -47,6 +47,37 @@ class LoginsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "@owl",
+                "owl/",
+                "https://github.com/owl/",
+                "HTTP://git.example:8080/owl",
+                "www.github.com/owl",
+                "https://gitlab.com/@owl",
+                "https://github.com/owl?tab=repositories"
+            })
+    void aMentionOrTheAddressOfAProfileIsALoginInEachTable(String cell) throws IOException {
+        TestCourse inTable = course("name,login~Ann Lee," + cell).handIn("hw-owl");
+        TestCourse inRoster = new TestCourse(folder, "Name,GitHub username\nAnn Lee," + cell + "\nBob Ek,lark")
+                .handIn("hw-owl/A.java", "hw-lark/A.java", "hw-barn-owl/A.java");
+        Roster roster = inRoster.book().ledger().roster();
+        RepositoryNames names = new RepositoryNames(roster);
+
+        assertThat(inTable.authors()).containsExactly(0);
+        assertThat(authorsOf(inRoster, "hw-owl", "hw-barn-owl")).isEqualTo("Ann Lee,");
+        assertThat(names.loginOf(
+                        roster.learners().getFirst(), names.loginColumn().orElseThrow()))
+                .contains("owl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://github.com/owl/swim", "https://github.com/", "2027/owl", "owl@uni.example"})
+    void noLoginIsGuessedFromOtherText(String cell) {
+        assertThat(Logins.loginIn(cell)).isEqualTo(cell);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
