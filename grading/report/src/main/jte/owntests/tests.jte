@@ -9,7 +9,7 @@
 @template.layout(page = model.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${report.kit()} · lab ${report.lab().id()} · seed ${report.seed()}</p>
-<h1 class="quoted">Own tests: ${report.subject()}</h1>
+<h1 class="quoted">Own tests: ${model.name()}</h1>
 @template.piece.course(terms = report.lab().terms())
 </header>
 <main class="stack">

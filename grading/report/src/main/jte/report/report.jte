@@ -7,21 +7,29 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${page.report().header().kit()} · lab ${page.report().lab().id()} · ${page.report().header().seedText()}</p>
-<h1><span class="quoted">${page.report().subject()}</span></h1>
+<h1><span class="quoted">${page.name()}</span></h1>
+@if(!page.name().equals(page.report().subject()))
+<p class="soft">Submission: <span class="quoted">${page.report().subject()}</span></p>
+@endif
 @template.piece.course(terms = page.report().lab().terms())
 </header>
 <main class="stack">
-@if(!page.feedback().paragraphs().isEmpty())
+@if(!page.feedback().all().isEmpty())
 <section class="card stack feedback" aria-labelledby="feedback">
 <h2 id="feedback">From your instructor</h2>
 @if(page.feedback().mark().isPresent())
 <p class="quoted final">${page.feedback().mark().get()}</p>
 @endif
+@if(!page.feedback().afterMark().isEmpty())
 <ul>
 @for(var paragraph : page.feedback().afterMark())
 <li class="quoted">${paragraph}</li>
 @endfor
 </ul>
+@endif
+@for(var comment : page.feedback().comments())
+<p class="quoted comment">${comment}</p>
+@endfor
 </section>
 @endif
 <div class="answer">

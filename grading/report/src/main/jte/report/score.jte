@@ -5,7 +5,10 @@
 
 <section class="card score stack" aria-label="Result">
 @if(page.isGraded())
-<p class="total">@if(page.feedback().mark().isPresent())<span class="soft">score of the checks:</span> @endif<strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
+@if(page.limitedMark().isPresent())
+<p class="total"><span class="soft">mark:</span> <strong id="limited-mark" class="number ${page.tone().css()}">${page.limitedMark().get().toString()}</strong> <span class="soft">of ${page.report().maxScore()}</span></p>
+@endif
+<p class="total${page.scoreCounts() ? "" : " minor"}">@if(!page.scoreCounts())<span class="soft">score of the checks:</span> @endif<strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
 <div class="scale" style="--mark: ${Result.isOfOneTask(page.report()) ? 100 : page.report().lab().passMark()}%">
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>

@@ -113,12 +113,39 @@ class ReportPageTest {
     void aFinalMarkIsLargerThanTheScore() throws IOException {
         Feedback mark =
                 new Feedback(List.of("final mark: 9.0 of 100, not passed", "4 days late"), Optional.of(Points.of(9)));
-        browser.open(Files.writeString(
-                folder.resolve("marked.html"),
-                new ReportPage(Reports.graded("mine"), ReplayCommands.inHandout("mine"), 1, mark).html()));
+        openWith(Reports.graded("mine"), mark);
 
         assertThat(fontSize(".final")).isGreaterThan(fontSize("#score") * 1.5);
         assertThat(browser.find(".score").getText()).startsWith("score of the checks: ");
+    }
+
+    @Test
+    void aLimitedMarkIsLargerThanTheScore() throws IOException {
+        openWith(Reports.losing(305), new Feedback(List.of()));
+
+        assertThat(browser.find("#limited-mark").getText()).isEqualTo("69.0");
+        assertThat(fontSize("#limited-mark")).isGreaterThan(fontSize("#score") * 1.5);
+    }
+
+    @Test
+    void withoutAFinalMarkNoFigureIsLarge() throws IOException {
+        openWith(Reports.losing(305), new Feedback(List.of("no final mark: too late")).aboveChecks());
+
+        assertThat(browser.all("#limited-mark, .final")).isEmpty();
+        assertThat(fontSize("#score")).isEqualTo(fontSize("body"));
+    }
+
+    @Test
+    void aCommentKeepsItsLines() throws IOException {
+        openWith(Reports.losing(0), new Feedback(List.of()).withComments(List.of("Try:\n    <b>x = 1;\nThen run it.")));
+
+        assertThat(browser.find(".comment").getText()).isEqualTo("Try:\n    <b>x = 1;\nThen run it.");
+    }
+
+    private static void openWith(GradeReport report, Feedback feedback) throws IOException {
+        browser.open(Files.writeString(
+                folder.resolve("marked.html"),
+                new ReportPage(report, ReplayCommands.inHandout("mine"), 1, feedback).html()));
     }
 
     private static double fontSize(String selector) {

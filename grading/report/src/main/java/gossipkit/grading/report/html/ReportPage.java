@@ -40,8 +40,25 @@ public record ReportPage(GradeReport report, ReplayCommands commands, int hintSt
 
     /** What the layout needs to know. */
     public Page page() {
-        String title = isGraded() ? report.score() + " of " + report.maxScore() : result();
-        return Page.of(feedback.mark().orElse(title) + " - " + report.subject()).withStyle("report.css", "failure.css");
+        String title = isGraded() && !feedback.supersedesScore()
+                ? limitedMark().orElse(report.score()) + " of " + report.maxScore()
+                : result();
+        return Page.of(feedback.mark().orElse(title) + " - " + name()).withStyle("report.css", "failure.css");
+    }
+
+    /** Whose report this is. */
+    public String name() {
+        return feedback.learners().orElse(report.subject());
+    }
+
+    /** The mark of the code, if it is lower than the score, and the feedback has no other. */
+    public Optional<Points> limitedMark() {
+        return mark().isPresent() && !feedback.supersedesScore() ? ReportMark.points(report) : Optional.empty();
+    }
+
+    /** Whether the score is the mark that counts. Only that mark is shown large. */
+    public boolean scoreCounts() {
+        return mark().isEmpty() && !feedback.supersedesScore();
     }
 
     /** Whether there is a grade. */

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
@@ -23,7 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Writes {@code classroom.json} for the autograding reporter of GitHub Classroom, with a test for each task. The
  * reporter adds up all tests, so the bonus has none, and one more test has the difference between the score and the mark.
- * It divides by the number of tests, so an ungraded subject gets one test, which gives the reason.
+ * It divides by the number of tests, so an ungraded subject gets one test, which gives the reason. The format has
+ * no text outside of tests, so comments get one without points.
  */
 final class ClassroomReport {
 
@@ -36,19 +38,20 @@ final class ClassroomReport {
 
     private ClassroomReport() {}
 
-    /** @param account how the mark was computed, or why there is none, a line each */
+    /** @param account how the mark was computed, or why there is none, and the instructor's comments */
     static String of(
-            GradeReport report, ReplayCommands commands, int hintSteps, Optional<Points> mark, List<String> account) {
-        String why = account.isEmpty() ? whyLower(report) : String.join("\n", account);
+            GradeReport report, ReplayCommands commands, int hintSteps, Optional<Points> mark, Feedback account) {
+        String why = account.paragraphs().isEmpty() ? whyLower(report) : String.join("\n", account.paragraphs());
+        String comments = String.join("\n", account.comments());
         ItemText texts = new ItemText(commands, hintSteps);
         String command = commands.kit().line("grade", commands.subject())
                 + (report.header().seed().isPresent()
                         ? " --seed " + report.header().seed().getAsLong()
                         : "");
-        String json = write(report, texts, command, mark, why, MESSAGE_CHARS);
+        String json = write(report, texts, command, mark, why, comments, MESSAGE_CHARS);
         // JSON is ASCII here, and needs up to six bytes for a character.
         for (int chars = MESSAGE_CHARS / 2; json.length() > BYTES_MAX && chars > 1; chars /= 2) {
-            json = write(report, texts, command, mark, why, chars);
+            json = write(report, texts, command, mark, why, comments, chars);
         }
         return json;
     }
@@ -62,7 +65,13 @@ final class ClassroomReport {
     }
 
     private static String write(
-            GradeReport report, ItemText texts, String command, Optional<Points> mark, String why, int messageChars) {
+            GradeReport report,
+            ItemText texts,
+            String command,
+            Optional<Points> mark,
+            String why,
+            String comments,
+            int messageChars) {
         boolean graded = report.verdict() == Verdict.GRADED;
         ObjectNode root = JsonNodeFactory.instance
                 .objectNode()
@@ -90,6 +99,11 @@ final class ClassroomReport {
             String name = mark.map(given -> "your mark: " + given).orElse("no mark");
             tests.add(test(name, status(change.tenths() > 0), Harmless.block(why, messageChars), command));
             points.add(change);
+        }
+        if (!comments.isEmpty()) {
+            tests.add(test(
+                    "comments from your instructor", status(true), Harmless.block(comments, messageChars), command));
+            points.add(Points.ZERO);
         }
         if (mark.isPresent()) {
             List<BigDecimal> scores = addends(points);

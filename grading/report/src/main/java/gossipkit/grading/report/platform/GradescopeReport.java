@@ -40,7 +40,7 @@ public final class GradescopeReport {
     /**
      * The report with a mark as its score. Gradescope then ignores the sum of the boxes.
      *
-     * @param account how the mark was computed, or why there is none, a line each
+     * @param account how the mark was computed, or why there is none, and the instructor's comments
      */
     static String of(
             GradeReport report, ReplayCommands commands, int hintSteps, Optional<Points> mark, List<String> account) {

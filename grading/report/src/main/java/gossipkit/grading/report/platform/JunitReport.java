@@ -11,12 +11,13 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.Result;
+import java.util.List;
 
 /**
  * {@code junit.xml}, as Surefire writes it: one suite, a test case for the result, and one for each check, with its
  * item for a class. A broken rule is a failure, whatever else did not pass is an error, and only advice is skipped. Seed
  * and points are properties. A subject without a grade has one test case, which says why. Times are 0: a report says
- * nothing that differs from run to run.
+ * nothing that differs from run to run. The instructor's comments are the output of the first test case.
  */
 final class JunitReport {
 
@@ -39,20 +40,21 @@ final class JunitReport {
         this.failures = failures;
     }
 
-    static String of(GradeReport report, ReplayCommands commands, int hintSteps) {
-        return new JunitReport(report, new FailureText(commands, hintSteps)).write();
+    static String of(GradeReport report, ReplayCommands commands, int hintSteps, List<String> comments) {
+        return new JunitReport(report, new FailureText(commands, hintSteps)).write(comments);
     }
 
-    private String write() {
+    private String write(List<String> comments) {
         writeProperties();
+        XmlElement first = report.verdict() == Verdict.GRADED ? writeResult() : writeReason();
+        if (!comments.isEmpty()) {
+            first.add("system-out").text(String.join("\n", comments));
+        }
         if (report.verdict() == Verdict.GRADED) {
-            writeResult();
             report.guarantees().forEach(check -> writeCase(Item.GUARANTEES, check, false));
             report.allItems()
                     .forEach(item ->
                             item.checks().forEach(check -> writeCase(item.item(), check, item.isAdvice(check))));
-        } else {
-            writeReason();
         }
         return root.attribute("name", suite)
                 .attribute("time", NO_TIME)
@@ -88,9 +90,10 @@ final class JunitReport {
         properties.add("property").attribute("name", name).attribute("value", value);
     }
 
-    private void writeResult() {
+    private XmlElement writeResult() {
         XmlElement testCase = addCase(suite, "passes");
         Result.reason(report).ifPresent(why -> addProblem(testCase, true, Result.of(report), Outcome.FAILED, why));
+        return testCase;
     }
 
     private void writeCase(Item item, CheckReport check, boolean isAdvice) {
@@ -107,9 +110,11 @@ final class JunitReport {
         }
     }
 
-    private void writeReason() {
+    private XmlElement writeReason() {
         Verdict why = report.verdict();
-        addProblem(addCase(suite, "can be graded"), false, NotGraded.title(why), why, NotGraded.withApology(report));
+        XmlElement testCase = addCase(suite, "can be graded");
+        addProblem(testCase, false, NotGraded.title(why), why, NotGraded.withApology(report));
+        return testCase;
     }
 
     private XmlElement addCase(String className, String name) {

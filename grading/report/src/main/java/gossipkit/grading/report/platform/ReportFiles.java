@@ -32,7 +32,7 @@ public final class ReportFiles {
         return of(report, subject, hintSteps, new Feedback(List.of()));
     }
 
-    /** The same, with an instructor's paragraphs at the top of the three files that people read. */
+    /** The same, with that feedback at the top of the three files that people read. Its comments are in all files. */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
         return of(report, ReplayCommands.inHandout(subject), hintSteps, feedback, ReportMark.points(report));
     }
@@ -40,19 +40,18 @@ public final class ReportFiles {
     /** The files with that mark as the result for platforms, which get none if it is empty. The feedback says why. */
     public static Map<String, String> of(
             GradeReport report, ReplayCommands commands, int hintSteps, Feedback feedback, Optional<Points> mark) {
-        List<String> account = mark.equals(ReportMark.points(report)) ? List.of() : feedback.paragraphs();
-        List<String> added = feedback.paragraphs();
-        String text = added.isEmpty()
-                ? ""
-                : "From your instructor\n" + String.join("\n", added).indent(2) + "\n";
-        String markdown = added.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
+        Feedback account = mark.equals(ReportMark.points(report))
+                ? new Feedback(List.of()).withComments(feedback.comments())
+                : feedback;
+        String text = feedback.text();
+        String markdown = text.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
         Map<String, String> files = new LinkedHashMap<>();
-        files.put("report.json", JsonReport.of(report));
+        files.put("report.json", JsonReport.of(report, feedback.comments()));
         files.put("report.txt", text + TextReport.inFile(report, commands, hintSteps));
         files.put("report.html", new ReportPage(report, commands, hintSteps, feedback).html());
         files.put("report.md", markdown + MarkdownReport.of(report, commands, hintSteps));
-        files.put("junit.xml", JunitReport.of(report, commands, hintSteps));
-        files.put("gradescope.json", GradescopeReport.of(report, commands, hintSteps, mark, account));
+        files.put("junit.xml", JunitReport.of(report, commands, hintSteps, feedback.comments()));
+        files.put("gradescope.json", GradescopeReport.of(report, commands, hintSteps, mark, account.all()));
         files.put("classroom.json", ClassroomReport.of(report, commands, hintSteps, mark, account));
         return Collections.unmodifiableMap(files);
     }
@@ -77,7 +76,7 @@ public final class ReportFiles {
         Map<String, String> files =
                 new LinkedHashMap<>(of(upload, commands, hintSteps, feedback, ReportMark.points(upload)));
         files.put("report.json", JsonReport.of(report));
-        files.put("junit.xml", JunitReport.of(report, commands, hintSteps));
+        files.put("junit.xml", JunitReport.of(report, commands, hintSteps, List.of()));
         return Collections.unmodifiableMap(files);
     }
 }

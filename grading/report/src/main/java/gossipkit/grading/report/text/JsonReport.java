@@ -27,7 +27,14 @@ public final class JsonReport {
         return JsonText.of(tree(report));
     }
 
-    /** The same as a tree, to be part of a larger document. */
+    /** The report with the instructor's comments on its code. */
+    public static String of(GradeReport report, List<String> comments) {
+        ObjectNode root = tree(report);
+        comments.forEach(comment -> root.withArrayProperty("comments").add(comment));
+        return JsonText.of(root);
+    }
+
+    /** The report as a tree, to be part of a larger document. */
     public static ObjectNode tree(GradeReport report) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", GradeReport.SCHEMA);

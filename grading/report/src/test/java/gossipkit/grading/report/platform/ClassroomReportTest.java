@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
@@ -50,6 +51,6 @@ class ClassroomReportTest {
 
     private static String fileOf(GradeReport report) {
         return ClassroomReport.of(
-                report, ReplayCommands.inHandout("exercise"), 1, ReportMark.points(report), List.of());
+                report, ReplayCommands.inHandout("exercise"), 1, ReportMark.points(report), new Feedback(List.of()));
     }
 }

@@ -55,7 +55,7 @@ class JunitReportTest {
 
     @Test
     void theSuiteCountsThem() {
-        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1))
+        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1, List.of()))
                 .contains(" tests=\"8\" errors=\"4\" skipped=\"0\" failures=\"2\">");
     }
 
@@ -76,7 +76,7 @@ class JunitReportTest {
 
     @Test
     void seedAndPointsAreProperties() {
-        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1))
+        assertThat(JunitReport.of(Reports.graded(), ReplayCommands.inHandout("exercise"), 1, List.of()))
                 .contains(
                         "<property name=\"seed\" value=\"7\"/>",
                         "<property name=\"score\" value=\"13.2\"/>",
@@ -112,7 +112,7 @@ class JunitReportTest {
 
     /** As Surefire's own reader does, which makes a suite of each class; after a check against the schema. */
     private static List<ReportTestSuite> read(GradeReport report) throws Exception {
-        String xml = JunitReport.of(report, ReplayCommands.inHandout("exercise"), 1);
+        String xml = JunitReport.of(report, ReplayCommands.inHandout("exercise"), 1, List.of());
         schema().newValidator().validate(new StreamSource(new StringReader(xml)));
         TestSuiteXmlParser parser = new TestSuiteXmlParser(new NullConsoleLogger());
         List<ReportTestSuite> suites = parser.parse(new InputStreamReader(

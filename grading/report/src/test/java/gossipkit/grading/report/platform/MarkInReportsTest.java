@@ -75,6 +75,16 @@ class MarkInReportsTest {
     }
 
     @Test
+    void aCommentChangesNoResult() throws IOException {
+        Feedback feedback = new Feedback(List.of()).withComments(List.of("Look at task 3"));
+
+        Map<String, String> files = ReportFiles.of(Reports.losing(305), "exercise", 1, feedback);
+
+        assertThat(results(files)).containsOnly(69.0);
+        assertThat(files.get("classroom.json")).contains("the limit without a pass");
+    }
+
+    @Test
     void withoutAFinalMarkPlatformsGetNothingToAddUp() throws IOException {
         Feedback why = new Feedback(List.of("no final mark: too late"));
 

@@ -7,6 +7,8 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.Feedback;
+import gossipkit.grading.report.text.ReplayCommands;
+import gossipkit.grading.report.text.ReportMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,33 @@ class ReportFilesTest {
         assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs))
                         .get("report.html"))
                 .doesNotContain("quoted final");
+    }
+
+    @Test
+    void aCommentReachesEachFormatWhateverTheMark() {
+        Feedback feedback = new Feedback(List.of()).withComments(List.of("First line\nSecond line"));
+
+        for (GradeReport report : List.of(Reports.losing(0), Reports.ungraded(Verdict.NOT_COMPILED, "why"))) {
+            for (Optional<Points> mark : List.of(ReportMark.points(report), Optional.<Points>empty())) {
+                assertThat(ReportFiles.of(report, ReplayCommands.inHandout("exercise"), 1, feedback, mark))
+                        .hasSize(7)
+                        .allSatisfy((name, text) ->
+                                assertThat(text).as(name).containsPattern("First line(\n *|\\\\n)Second line"));
+            }
+        }
+    }
+
+    @Test
+    void theFilesThatPeopleReadNameTheLearner() {
+        Feedback feedback = new Feedback(List.of()).withLearners(Optional.of("Ada <Byron>"));
+
+        Map<String, String> files = ReportFiles.of(Reports.graded(), "exercise", 1, feedback);
+
+        assertThat(files.get("report.txt")).startsWith("Report for Ada <Byron>\n\n");
+        assertThat(files.get("report.md")).startsWith("```text\nReport for Ada <Byron>\n```");
+        assertThat(files.get("report.html"))
+                .contains("<h1><span class=\"quoted\">Ada &lt;Byron&gt;<")
+                .doesNotContain("From your instructor");
     }
 
     @Test
