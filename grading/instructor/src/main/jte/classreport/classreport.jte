@@ -8,12 +8,12 @@
 <p class="eyebrow">Gossip Kit ${page.report().setting().kit()} · ${page.report().setting().seedText()}</p>
 <h1>Cohort report: lab ${page.report().setting().lab().id()}</h1>
 @template.piece.course(terms = page.report().setting().lab().terms())
-<nav><a href="#submissions">Submissions</a> <a href="#scores">Scores</a> <a href="#shared">Shared mistakes</a> <a href="#items">Tasks</a> <a href="#rules">Rules</a> <a href="#mutants">Mutants</a> <a href="#alike">Similar sources</a> <a href="#files">Files</a></nav>
+<nav><a href="#learners">Learners</a> <a href="#notices">Notices (${page.report().marks().notices().size()})</a> <a href="#scores">Scores</a> <a href="#shared">Shared mistakes</a> <a href="#items">Tasks</a> <a href="#rules">Rules</a> <a href="#mutants">Mutants</a> <a href="#alike">Similar sources</a> <a href="#files">Files</a></nav>
 </header>
 <main class="stack">
-@template.classreport.notices(marks = page.report().marks(), links = page.links())
-@template.classreport.submissions(page = page)
 @template.classreport.marks(marks = page.report().marks())
+@template.classreport.learners(table = page.table())
+@template.classreport.notices(marks = page.report().marks(), links = page.links())
 @template.classreport.scores(page = page)
 @template.classreport.shared(page = page)
 @template.classreport.items(page = page)

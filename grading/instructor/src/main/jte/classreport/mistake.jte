@@ -5,10 +5,11 @@
 @param SharedMistake one
 @param boolean open
 
-<li>@template.piece.fold(id = "shared-" + one.id().replace(' ', '-'), open = open, summary = @`<span><strong>${one.title()}</strong> <span class="mono soft">${one.id()}</span></span>`, content = @`
+<li>@template.piece.fold(id = "shared-" + one.id().replace(' ', '-'), open = open, summary = @`<span><strong class="quoted">${one.title()}</strong> <span class="soft extent">${one.extent()}</span></span>`, content = @`
 <div class="example stack">
 <p class="quoted said">${one.message()}</p>
 <p>@template.classreport.names(page = page, submissions = one.submissions())</p>
-<label>Your comment<textarea rows="2" autocomplete="off" data-check="${one.id()}">${one.comment()}</textarea></label>
+@template.classreport.comment(field = page.report().comments().fieldOf(one.id()), label = "Your comment")
+<p class="soft file">Its key in comments.csv: <span class="mono">${one.id()}</span></p>
 </div>
 `)</li>

@@ -3,12 +3,11 @@
 
 @param MarkSheet marks
 @param Map<String, String> links
-<%-- Many notices are folded, or they would push the table of submissions far down. --%>
+<%-- Many notices are folded, since the table of learners has them too. --%>
 !{boolean few = marks.notices().size() <= 4;}
 
 <section class="card stack" aria-labelledby="notices">
-<h2 id="notices">Marks and notices</h2>
-<p><strong id="learners">${marks.total()}</strong></p>
+<h2 id="notices">Notices</h2>
 @if(marks.notices().isEmpty())
 <p>There are no notices.</p>
 @else

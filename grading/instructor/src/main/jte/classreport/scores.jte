@@ -13,16 +13,12 @@
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
 <div><dt>graded</dt><dd class="number" id="count">${scores.count()}</dd></div>
 @if(spread != null)
-@template.classreport.spread(spread = spread, of = "score", idPrefix = "")
+@template.classreport.spread(spread = spread, idPrefix = "")
 @endif
 </dl>
 <figure>
 <figcaption class="soft">How many submissions have a score from 0, from 10, and so on: <span class="swatch passed"></span> passed, <span class="swatch"></span> not passed. A pass needs ${page.passMark()} points, but a serious bug can prevent it at any score. Submissions that could not be run are left out, even if their mark is 0.</figcaption>
-<ol class="histogram">
-@for(var bin : scores.histogram())
-<li><span class="hidden">${bin.label()} points:</span><span class="number count" data-bin="${bin.from()}">${bin.count()}</span><span class="hidden">, of which ${bin.passed()} passed</span><span class="column" aria-hidden="true"><span style="height: ${page.height(bin)}%"><span class="passed" style="height: ${page.passedHeight(bin)}%"></span></span></span><span class="soft number from" aria-hidden="true">${bin.from()}</span></li>
-@endfor
-</ol>
+@template.classreport.histogram(scores = scores, from = bin -> Integer.toString(bin.from()), idPrefix = "")
 </figure>
 <ul class="verdicts">
 @for(var one : page.report().verdicts().entrySet())

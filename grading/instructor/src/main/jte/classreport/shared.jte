@@ -3,7 +3,7 @@
 @param ClassPage page
 !{var shared = page.report().shared(); var others = page.report().otherChecks();}
 
-<section class="card stack" aria-labelledby="shared" id="comments" data-lab="${page.report().setting().lab().id()}">
+<section class="card stack" aria-labelledby="shared" id="comments" data-lab="${page.report().setting().lab().id()}" data-anonymous="${String.valueOf(page.report().setting().anonymous())}">
 <h2 id="shared">Shared mistakes</h2>
 @if(shared.isEmpty())
 <p class="soft">None: no submission shares the mistake that another report shows first.</p>
@@ -25,5 +25,5 @@
 </ol>
 `)
 @endif
-<p id="save" hidden="${shared.isEmpty() && others.isEmpty()}"><a id="save-comments" href="#shared" download="comments.csv">Save comments.csv</a>, then run the same batch with <code>--comments comments.csv</code>. Nothing is graded again. Until then, this browser keeps what you type.</p>
 </section>
+<p id="save" class="card"><a id="save-comments" href="#shared" download="comments.csv">Save comments.csv</a>, then run the same batch with <code>--comments comments.csv</code>. Nothing is graded again. Until then, this browser keeps what you type.@if(page.report().setting().anonymous()) This page is anonymous, so the file has no comments on single submissions.@endif</p>

@@ -1,5 +1,6 @@
 package gossipkit.grading.gradebook;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.decision.Decider;
 import gossipkit.grading.gradebook.decision.Decision;
@@ -128,6 +129,17 @@ public final class Gradebook {
     /** Which version of the submission was graded, if there is a choice. */
     public Optional<String> noteOn(String submission) {
         return decisionShownIn(ledger.sources().get(submission)).note();
+    }
+
+    /** The roster's names of those who get the report on a submission; empty if it has none. */
+    public Optional<String> learnersOf(String submission) {
+        if (ledger.roster().format().isEmpty()) {
+            return Optional.empty();
+        }
+        return ledger.ownersOf(submission).stream()
+                .filter(Learner::named)
+                .map(learner -> Harmless.name(learner.name()))
+                .reduce((some, next) -> some + " + " + next);
     }
 
     /** The final mark for the report on a submission whose scores are all entered. */

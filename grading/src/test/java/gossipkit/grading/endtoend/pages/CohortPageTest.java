@@ -59,26 +59,27 @@ class CohortPageTest {
     void theTableIsOnTheFirstScreenWithTheMarkBesideTheScore() {
         browser.open(page);
 
-        assertThat(browser.find("table.submissions").getLocation().y).isLessThan(800);
-        assertThat(texts("table.submissions thead th")).startsWith("Submission", "Score", "Final mark");
-        List<String> ofAda = texts("table.submissions tbody tr:first-child td");
-        assertThat(Double.parseDouble(ofAda.get(1))).isLessThan(Double.parseDouble(ofAda.get(0)));
+        assertThat(browser.find("table.learners").getLocation().y).isLessThan(800);
+        assertThat(texts("table.learners thead th"))
+                .startsWith("Learner", "Mark out of 100", "Result", "Late days", "Score");
+        List<String> ofAda = texts("table.learners tbody tr:first-child td");
+        assertThat(Double.parseDouble(ofAda.get(0))).isLessThan(Double.parseDouble(ofAda.get(3)));
     }
 
     @Test
     void backFromAReportKeepsOrderAndFilter() {
         browser.open(page);
-        browser.find("table.submissions thead button").click();
+        browser.find("table.learners thead button").click();
         browser.find("#filter-name").sendKeys("ra");
         browser.reload();
         assertThat(shownNames()).containsExactly("grace");
         browser.find("#filter-name").sendKeys(Keys.END, Keys.BACK_SPACE, Keys.BACK_SPACE);
-        browser.all("table.submissions thead button").get(1).click();
-        browser.find("#filter-result [value='passed']").click();
-        browser.find("nav [href='#submissions']").click();
+        browser.all("table.learners thead button").get(4).click();
+        browser.find(".choices [value='passed']").click();
+        browser.find("nav [href='#learners']").click();
         assertThat(shownNames()).containsExactly("grace", "alan", "ada");
 
-        browser.find("table.submissions a[href*='alan']").click();
+        browser.find("table.learners a[href*='alan']").click();
         assertThat(browser.find("h1").getText()).isEqualTo("alan");
         browser.back();
 
@@ -155,7 +156,7 @@ class CohortPageTest {
     }
 
     private static List<String> shownNames() {
-        return texts("table.submissions tbody tr:not([hidden]) th");
+        return texts("table.learners tbody tr:not([hidden]) .name");
     }
 
     private static List<String> texts(String css) {

@@ -122,6 +122,11 @@ public record LearnerResult(
                 : Optional.empty();
     }
 
+    /** The remark in {@link MarkExport#MARKS}, without the notices for the whole cohort. */
+    String reason() {
+        return CsvLine.texts(remarkParts());
+    }
+
     /** The parts of the CSV remark: the calculation or the missing fact, its rules, and the notices. */
     private List<String> remarkParts() {
         List<String> parts = new ArrayList<>();

@@ -56,11 +56,7 @@ public record ListedNotice(Optional<String> who, List<String> submissions, Optio
 
     /** A copy with only the kind and the marks. Masking the text could miss a name in a branch, group or file. */
     ListedNotice anonymous(Map<String, String> pseudonyms) {
-        List<String> shownNames = submissions.stream()
-                .filter(pseudonyms::containsKey)
-                .map(pseudonyms::get)
-                .sorted()
-                .toList();
+        List<String> shownNames = MarkRow.pseudonymsOf(submissions, pseudonyms);
         return new ListedNotice(
                 who.map(name -> shownNames.isEmpty() ? "a learner" : String.join(", ", shownNames)),
                 shownNames,

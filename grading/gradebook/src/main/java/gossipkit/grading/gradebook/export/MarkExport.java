@@ -9,6 +9,7 @@ import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.ledger.Policy;
 import gossipkit.grading.gradebook.ledger.Rule;
 import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.report.marking.Mark;
 import java.nio.file.Path;
@@ -42,8 +43,19 @@ public final class MarkExport {
     private final Optional<ImportFile> importFile;
     private final List<LearnerResult> results;
     private final List<ListedNotice> ofCohort;
-    private final List<ListedNotice> ofStrangers = new ArrayList<>();
-    private final List<Problem> strangers = new ArrayList<>();
+    private final List<Stranger> strangers = new ArrayList<>();
+
+    /** A submission that fits nobody. */
+    private record Stranger(Problem problem, Notice doubt) {
+
+        ListedNotice listed() {
+            return ListedNotice.ofUnmatched(problem.name(), doubt.withText(problem.reason()));
+        }
+
+        String remark() {
+            return CsvLine.texts(List.of(problem.reason(), doubt.rule().citation()));
+        }
+    }
 
     /** @param importFile empty if no marks are exported */
     public MarkExport(
@@ -66,8 +78,7 @@ public final class MarkExport {
                     name,
                     doubt.text()
                             + grades.whyWithheld(name).map("; also "::concat).orElse(""));
-            strangers.add(problem);
-            ofStrangers.add(ListedNotice.ofUnmatched(problem.name(), doubt.withText(problem.reason())));
+            strangers.add(new Stranger(problem, doubt));
         });
     }
 
@@ -75,7 +86,8 @@ public final class MarkExport {
     public List<Problem> problems() {
         Stream<Problem> learners =
                 results.stream().filter(result -> !result.isWritten()).map(result -> result.problemIn(roster));
-        return Stream.concat(strangers.stream(), learners).toList();
+        return Stream.concat(strangers.stream().map(Stranger::problem), learners)
+                .toList();
     }
 
     /** What the class report shows of the marks. */
@@ -83,12 +95,17 @@ public final class MarkExport {
         MarkSheet.Upload upload = upload().map(
                         files -> files instanceof MoodleUpload ? MarkSheet.Upload.MOODLE : MarkSheet.Upload.CANVAS)
                 .orElse(importFile.isPresent() ? MarkSheet.Upload.GRADEBOOK : MarkSheet.Upload.NONE);
-        return MarkSheet.of(roster, results, problems(), notices(), upload);
+        Optional<MarkColumn> column = importFile.map(ImportFile::column);
+        MarkRows maker = new MarkRows(roster, policy.scheme(), column);
+        List<MarkRow> rows = new ArrayList<>(results.stream().map(maker::of).toList());
+        strangers.forEach(one -> rows.add(maker.ofUnmatched(one.problem().name(), one.remark())));
+        return new MarkSheet(
+                problems(), notices(), rows, column.map(MarkScale::of).orElse(MarkScale.PERCENT), upload);
     }
 
     private List<ListedNotice> notices() {
         List<ListedNotice> all = new ArrayList<>(ofCohort);
-        all.addAll(ofStrangers);
+        strangers.forEach(one -> all.add(one.listed()));
         results.forEach(result -> all.addAll(result.listed(roster)));
         List<ListedNotice> foreign = all.stream()
                 .filter(one -> one.kind() == Notice.Kind.NO_MARK && one.notice().rule() == Rule.FOREIGN_CODE)
@@ -143,11 +160,8 @@ public final class MarkExport {
             table.append(
                     result.csvLine(ofCohort.stream().map(ListedNotice::notice).toList()));
         }
-        for (int index = 0; index < strangers.size(); index++) {
-            Problem stranger = strangers.get(index);
-            String remark = CsvLine.texts(List.of(
-                    stranger.reason(), ofStrangers.get(index).notice().rule().citation()));
-            table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", remark));
+        for (Stranger one : strangers) {
+            table.append(CsvLine.of("", CsvLine.text(one.problem().name()), "", "", "", one.remark()));
         }
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         UPLOADS.forEach(out::delete);

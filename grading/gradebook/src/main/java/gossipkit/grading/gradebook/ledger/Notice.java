@@ -59,10 +59,20 @@ public record Notice(Kind kind, Rule rule, String text, String remedy, Optional<
             return title;
         }
 
+        /** Whether {@code mark} in {@code --adjust} settles a notice of this kind. */
+        public boolean isAnsweredByMark() {
+            return answer != Answer.NONE;
+        }
+
+        /** Whether {@code points} in {@code --adjust} settle it too. */
+        public boolean isAnsweredByPoints() {
+            return answer == Answer.MARK_OR_POINTS;
+        }
+
         /** Whether the instructor has settled a notice of this kind in {@code --adjust}. */
         public boolean isAnsweredBy(MarkTerms terms) {
-            return answer != Answer.NONE && terms.mark().isPresent()
-                    || answer == Answer.MARK_OR_POINTS && !terms.corrections().isEmpty();
+            return isAnsweredByMark() && terms.mark().isPresent()
+                    || isAnsweredByPoints() && !terms.corrections().isEmpty();
         }
     }
 

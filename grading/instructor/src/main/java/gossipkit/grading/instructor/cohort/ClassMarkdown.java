@@ -77,8 +77,10 @@ final class ClassMarkdown {
 
     private void writeShared() {
         section("Shared mistakes");
-        table("mistake", "submissions", "who");
-        report.shared().forEach(one -> row(code(one.id()), one.submissions().size(), code(one.submissions())));
+        table("mistake", "submissions", "who", "in words");
+        report.shared()
+                .forEach(one ->
+                        row(code(one.id()), one.submissions().size(), code(one.submissions()), code(one.title())));
     }
 
     private void writeItems() {

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How a class did. But for times, the same grades give an equal report. All text in it is safe to print.
+ * How a class did. But for times, the same grades give an equal report.
+ * All text but the comments is safe to print.
  *
  * @param setting what was graded how
  * @param attention who has no grade, and why, for the programs that read it in {@code class.json}
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  * @param withoutMutants why they were compared with none, if so
  * @param similarity the sources that are alike
  * @param rows all submissions, sorted by name
+ * @param comments as they were typed, for the page's text fields; an anonymous report has none on single submissions
  */
 public record ClassReport(
         Setting setting,
@@ -52,7 +54,8 @@ public record ClassReport(
         List<MutantStanding> mutants,
         Optional<String> withoutMutants,
         SourceSimilarity similarity,
-        List<Row> rows) {
+        List<Row> rows,
+        Comments comments) {
 
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
     private static final Comparator<Entry> SECRET_ORDER = Comparator.comparing(
@@ -117,14 +120,14 @@ public record ClassReport(
                 .map(entry -> new Row(entry, Likeness.of(entry.failed(), mistakes)))
                 .toList();
         MarkSheet shown = setting.anonymous ? marks.anonymous(numbers(named, entries)) : marks;
-        List<SharedMistake> shared = SharedMistake.of(graded, gathering.mistakes(), comments);
+        List<SharedMistake> shared = SharedMistake.of(setting.lab, graded, gathering.mistakes(), comments);
         return new ClassReport(
                 setting,
                 attention(entries, shown.problems()),
                 shown,
                 Scores.of(graded),
                 shared,
-                SharedMistake.otherChecks(graded, gathering.mistakes(), shared),
+                SharedMistake.otherChecks(setting.lab, graded, gathering.mistakes(), shared),
                 verdicts(entries),
                 graded.size(),
                 ItemStanding.of(graded, false),
@@ -133,7 +136,8 @@ public record ClassReport(
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),
                 SourceSimilarity.of(entries, gathering.known()),
-                rows);
+                rows,
+                setting.anonymous ? comments.onMistakes() : comments);
     }
 
     private static List<Problem> attention(List<Entry> entries, List<Problem> problems) {

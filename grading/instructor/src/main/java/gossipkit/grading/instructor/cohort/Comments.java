@@ -17,13 +17,17 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * What an instructor says to all who make the same mistake.
+ * What an instructor says to all who make the same mistake, or on one submission.
  *
- * @param byMistake each comment, safe to print, by the id of a {@link SharedMistake}
+ * @param byKey each comment by the id of a {@link SharedMistake}, or by {@code submission: NAME}. It is as it was typed,
+ *     so that the page can tell whether a draft differs from it
  */
-public record Comments(SortedMap<String, String> byMistake) {
+public record Comments(SortedMap<String, String> byKey) {
 
     /** Nothing is said. */
     public static final Comments NONE = new Comments(Collections.emptySortedMap());
@@ -31,41 +35,44 @@ public record Comments(SortedMap<String, String> byMistake) {
     private static final Column CHECK = Column.text("check", "Check ID", "Check name", "Test");
     private static final Column COMMENT = Column.sentence("comment", "Comments", "Feedback", "Text", "Note");
 
+    private static final String OF_SUBMISSION = "submission: ";
+    private static final Pattern SUBMISSION_KEY = Pattern.compile("(?i)submission:\\s*(.+)");
+
     /** The table of final marks repeats each such notice for each learner. */
     private static final int UNUSED_NOTICES_MAX = 10;
 
     /** What {@link #of} reads. */
     public static final TableLayout LAYOUT = TableLayout.of(List.of(CHECK), COMMENT);
 
+    /** A text field of the page, with the comment that the reports have. */
+    public record Field(String key, String text) {}
+
     /**
      * @param keys see {@link SharedMistake#possibleKeys}
-     * @throws UsageError if a row names none of them
+     * @throws UsageError if a row names none of them, and no submission
      */
     public static Comments of(Table table, Collection<String> keys) {
         return read(table, keys, row -> {
             throw row.wrong(
                     table.indexOf(CHECK),
-                    "is no check or clause of this lab: copy the name of a shared mistake from class.html");
+                    "is no check or clause of this lab: copy the key of a shared mistake from class.html, or write \""
+                            + OF_SUBMISSION + "NAME\"");
         });
     }
 
     /** As {@link #of}, for the table of an earlier run, which may name checks that the lab has lost since. */
     public static Comments ofEarlierRun(Table table, Collection<String> keys) {
-        return read(table, keys, row -> SharedMistake.withoutAnswer(row.cell(table.indexOf(CHECK))));
+        return read(table, keys, row -> row.cell(table.indexOf(CHECK)));
     }
 
     private static Comments read(Table table, Collection<String> keys, Function<InputRow, String> unknownKey) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
         SortedMap<String, StringJoiner> lines = new TreeMap<>();
-        for (InputRow row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
-            String typed = SharedMistake.withoutAnswer(row.cell(check));
-            String answer = row.cell(check).substring(typed.length());
-            String id =
-                    keys.stream().filter(typed::equalsIgnoreCase).findFirst().orElseGet(() -> unknownKey.apply(row));
+        for (InputRow row : table.rows(above -> keyIn(above.cell(check), keys).isPresent())) {
+            String key = keyIn(row.cell(check), keys).orElseGet(() -> unknownKey.apply(row));
             if (!row.cell(comment).isEmpty()) {
-                lines.computeIfAbsent(id + answer, first -> new StringJoiner("\n"))
-                        .add(Harmless.block(row.cell(comment)));
+                lines.computeIfAbsent(key, _ -> new StringJoiner("\n")).add(row.cell(comment));
             }
         }
         SortedMap<String, String> comments = new TreeMap<>();
@@ -73,10 +80,41 @@ public record Comments(SortedMap<String, String> byMistake) {
         return new Comments(comments);
     }
 
+    /** A submission may be gone by now, so any name is accepted. {@link #unusedIn} finds the wrong ones. */
+    private static Optional<String> keyIn(String cell, Collection<String> keys) {
+        Matcher submission = SUBMISSION_KEY.matcher(cell);
+        if (submission.matches()) {
+            return Optional.of(keyOf(submission.group(1)));
+        }
+        String typed = SharedMistake.withoutAnswer(cell);
+        return keys.stream().filter(typed::equalsIgnoreCase).findFirst().map(id -> id + cell.substring(typed.length()));
+    }
+
+    /** The key of the comment on one submission. */
+    static String keyOf(String submission) {
+        return OF_SUBMISSION + Harmless.name(submission);
+    }
+
+    /** Only the comments on shared mistakes. The others name a learner. */
+    Comments onMistakes() {
+        SortedMap<String, String> shared = new TreeMap<>(byKey);
+        shared.keySet().removeIf(key -> key.startsWith(OF_SUBMISSION));
+        return new Comments(shared);
+    }
+
+    public Field fieldOf(String key) {
+        return new Field(key, byKey.getOrDefault(key, ""));
+    }
+
+    /** The comment under that key, safe to print; empty if there is none. */
+    String printable(String key) {
+        return Harmless.block(fieldOf(key).text());
+    }
+
     /** The same comments, with other names for some checks. */
     public Comments renamed(Map<String, String> names) {
         SortedMap<String, String> renamed = new TreeMap<>();
-        byMistake.forEach((key, comment) -> {
+        byKey.forEach((key, comment) -> {
             String check = SharedMistake.withoutAnswer(key).split(" ")[0];
             String rest = key.substring(check.length());
             renamed.merge(names.getOrDefault(check, check) + rest, comment, (one, more) -> one + "\n" + more);
@@ -86,9 +124,9 @@ public record Comments(SortedMap<String, String> byMistake) {
 
     /** Counts and quotes the earlier comments that these lack; empty if there are none. */
     public Optional<String> removalOf(Comments earlier) {
-        List<String> removed = earlier.byMistake.keySet().stream()
-                .filter(key -> !byMistake.containsKey(key))
-                .map(key -> "on " + key + ": " + earlier.byMistake.get(key))
+        List<String> removed = earlier.byKey.keySet().stream()
+                .filter(key -> !byKey.containsKey(key))
+                .map(key -> "on " + key + ": " + earlier.byKey.get(key))
                 .toList();
         if (removed.isEmpty()) {
             return Optional.empty();
@@ -99,15 +137,16 @@ public record Comments(SortedMap<String, String> byMistake) {
 
     /** A notice for each comment that no report shows, or one for all of them if they are many. */
     public List<Notice> unusedIn(Gathering gathering) {
-        List<String> unused = byMistake.keySet().stream()
-                .filter(key -> !gathering.hasMistake(key))
+        List<String> unused = byKey.keySet().stream()
+                .filter(key -> !gathering.hasCommentKey(key))
                 .toList();
         if (unused.size() > UNUSED_NOTICES_MAX) {
             return List.of(unusedNotice(unused.size() + " of your comments, such as that on " + unused.get(0)
-                    + ", because none lists their mistakes"));
+                    + ", because none has their mistakes or names"));
         }
         return unused.stream()
-                .map(key -> unusedNotice("your comment on " + key + ", because none lists that mistake"))
+                .map(key -> unusedNotice("your comment on " + key + ", because "
+                        + (key.startsWith(OF_SUBMISSION) ? "no submission has that name" : "none lists that mistake")))
                 .toList();
     }
 
@@ -115,14 +154,16 @@ public record Comments(SortedMap<String, String> byMistake) {
         return new Notice(
                 Notice.Kind.UNUSED_ENTRY,
                 "no report shows " + comments,
-                "in --comments, use the name of a shared mistake from class.html, or remove the line");
+                "in --comments, use the key of a shared mistake or the name of a submission from class.html, or remove the line");
     }
 
-    /** Those for the author of that report. */
-    public List<String> on(GradeReport report) {
-        return SharedMistake.commentKeysOf(report).stream()
-                .filter(byMistake::containsKey)
-                .map(key -> "on " + SharedMistake.withoutAnswer(key) + ": " + byMistake.get(key))
-                .toList();
+    /** Those for the author of that submission and its report, safe to print. The personal one comes first. */
+    public List<String> on(String submission, GradeReport report) {
+        Stream<String> personal =
+                Stream.of(keyOf(submission)).filter(byKey::containsKey).map(this::printable);
+        Stream<String> shared = SharedMistake.commentKeysOf(report).stream()
+                .filter(byKey::containsKey)
+                .map(key -> "on " + SharedMistake.withoutAnswer(key) + ": " + printable(key));
+        return Stream.concat(personal, shared).toList();
     }
 }

@@ -16,10 +16,11 @@ import java.util.function.UnaryOperator;
  *
  * @param check the id of the check that noticed
  * @param message what was expected and found
+ * @param found only what was found, in a line
  * @param run what happened, if there is a run; drawn only when somebody reads it, since few examples are kept
  * @param ofThatRule whether it was this rule that was broken, and not another that the same check looks at
  */
-public record Example(String check, String message, Optional<Diagram> run, boolean ofThatRule) {
+public record Example(String check, String message, String found, Optional<Diagram> run, boolean ofThatRule) {
 
     /** The less there is to read, the better; then any order that does not depend on who was graded first. */
     static final Comparator<Example> SMALLEST_FIRST = Comparator.comparing((Example example) -> !example.ofThatRule)
@@ -32,11 +33,12 @@ public record Example(String check, String message, Optional<Diagram> run, boole
 
     /** Of whatever rule. It names no classic mistake, which others who fail the same check need not make. */
     static Example of(CheckReport failure) {
-        return new Example(failure.id(), message(failure), run(failure), failure.outcome() == Outcome.FAILED);
+        return new Example(
+                failure.id(), message(failure), found(failure), run(failure), failure.outcome() == Outcome.FAILED);
     }
 
     static Example ofClassicMistake(CheckReport failure) {
-        return new Example(failure.id(), failure.message().orElseThrow().text(), run(failure), true);
+        return new Example(failure.id(), failure.message().orElseThrow().text(), found(failure), run(failure), true);
     }
 
     static Example of(CheckReport failure, Rule rule) {
@@ -46,11 +48,12 @@ public record Example(String check, String message, Optional<Diagram> run, boole
                                 .flatMap(Message::rule)
                                 .filter(rule::equals)
                                 .isPresent());
-        return new Example(failure.id(), message(failure), run(failure), ofThatRule);
+        return new Example(failure.id(), message(failure), found(failure), run(failure), ofThatRule);
     }
 
     Example masked(UnaryOperator<String> mask) {
-        return new Example(check, mask.apply(message), run.map(diagram -> masked(diagram, mask)), ofThatRule);
+        return new Example(
+                check, mask.apply(message), mask.apply(found), run.map(diagram -> masked(diagram, mask)), ofThatRule);
     }
 
     private static Diagram masked(Diagram run, UnaryOperator<String> mask) {
@@ -77,6 +80,13 @@ public record Example(String check, String message, Optional<Diagram> run, boole
     /** What was printed may tell who the author is. */
     private static Optional<Diagram> run(CheckReport failure) {
         return failure.diagram().map(Diagram::withoutPrinted);
+    }
+
+    private static String found(CheckReport failure) {
+        String found = failure.outcome() == Outcome.FAILED
+                ? failure.message().map(Message::found).orElse("")
+                : message(failure);
+        return found.lines().findFirst().orElse("");
     }
 
     /** What was thrown are the author's own words, and may tell who that is. */

@@ -59,6 +59,7 @@ public final class Gathering {
     public synchronized void add(Entry entry, GradeReport report) {
         entries.add(entry);
         commentKeys.addAll(entry.commentKeys());
+        commentKeys.add(Comments.keyOf(entry.name()));
         for (CheckReport failure : report.diagnosis().mistakes()) {
             SharedMistake.keysOf(failure).forEach(key -> mistakes.merge(key, Example.of(failure), SMALLER));
             failure.classicMistake()
@@ -107,7 +108,7 @@ public final class Gathering {
         return List.copyOf(known);
     }
 
-    synchronized boolean hasMistake(String key) {
+    synchronized boolean hasCommentKey(String key) {
         return commentKeys.contains(key);
     }
 }

@@ -3,6 +3,8 @@ package gossipkit.grading.instructor.cohort;
 import gossipkit.grading.core.result.Points;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -34,23 +36,22 @@ public record Scores(int count, int passed, Optional<Spread> spread, List<Bin> h
     }
 
     static Scores of(List<Entry> graded) {
-        List<Points> sorted = graded.stream().map(Entry::score).sorted().toList();
-        int passed = (int) graded.stream().filter(Entry::passed).count();
-        return new Scores(sorted.size(), passed, Spread.of(sorted), histogram(graded));
+        return of(graded, Entry::score, Entry::passed);
     }
 
-    private static List<Bin> histogram(List<Entry> graded) {
-        return IntStream.rangeClosed(0, MAX / WIDTH)
-                .mapToObj(index -> bin(index, graded))
+    static <T> Scores of(List<T> all, Function<T, Points> points, Predicate<T> passes) {
+        List<Points> sorted = all.stream().map(points).sorted().toList();
+        List<Points> passed = all.stream().filter(passes).map(points).toList();
+        List<Bin> histogram = IntStream.rangeClosed(0, MAX / WIDTH)
+                .mapToObj(index -> new Bin(index * WIDTH, countInBin(index, sorted), countInBin(index, passed)))
                 .toList();
+        return new Scores(sorted.size(), passed.size(), Spread.of(sorted), histogram);
     }
 
-    private static Bin bin(int index, List<Entry> graded) {
-        List<Entry> entries = graded.stream()
-                .filter(entry -> entry.score().tenths() / Points.of(WIDTH).tenths() == index)
-                .toList();
-        return new Bin(index * WIDTH, entries.size(), (int)
-                entries.stream().filter(Entry::passed).count());
+    private static int countInBin(int index, List<Points> all) {
+        return (int) all.stream()
+                .filter(points -> points.tenths() / Points.of(WIDTH).tenths() == index)
+                .count();
     }
 
     /** The count of the fullest bin. */

@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  * {@code class.json} has the components as they are.
  *
  * @param id the {@linkplain #keysOf key} that the submissions share
+ * @param title the mistake in words
  * @param check the id of the check with the smallest of these failures
  * @param message what the smallest of these failures says
  * @param submissions their names
  * @param comment what the instructor says to all of them; empty if nothing yet
  */
-public record SharedMistake(String id, String check, String message, List<String> submissions, String comment) {
+public record SharedMistake(
+        String id, String title, String check, String message, List<String> submissions, String comment) {
 
     /** Follows the id of a check, with a hash of the answer. */
     private static final Pattern ANSWER = Pattern.compile(" answer [0-9a-f]{8}$");
@@ -103,7 +105,7 @@ public record SharedMistake(String id, String check, String message, List<String
      *
      * @param examples by {@linkplain #keysOf key}
      */
-    static List<SharedMistake> of(List<Entry> graded, Map<String, Example> examples, Comments comments) {
+    static List<SharedMistake> of(Lab lab, List<Entry> graded, Map<String, Example> examples, Comments comments) {
         Set<List<String>> seen = new HashSet<>();
         Stream<String> groups = graded.stream()
                 .filter(entry -> !entry.isStarter())
@@ -111,34 +113,36 @@ public record SharedMistake(String id, String check, String message, List<String
                 .sorted()
                 .distinct()
                 .filter(key -> isShared(key, graded) && seen.add(namesWith(key, graded)));
-        return Stream.concat(groups, comments.byMistake().keySet().stream())
+        return Stream.concat(groups, comments.onMistakes().byKey().keySet().stream())
                 .distinct()
-                .map(key -> of(key, graded, examples, comments))
+                .map(key -> of(lab, key, graded, examples, comments))
                 .sorted(COMMONEST_FIRST)
                 .toList();
     }
 
     /** The checks that several fail, apart from those that are {@code listed} already; the commonest first. */
     static List<SharedMistake> otherChecks(
-            List<Entry> graded, Map<String, Example> examples, List<SharedMistake> listed) {
+            Lab lab, List<Entry> graded, Map<String, Example> examples, List<SharedMistake> listed) {
         List<String> taken = listed.stream().map(SharedMistake::id).toList();
         return examples.values().stream()
                 .map(Example::check)
                 .distinct()
                 .filter(check -> !taken.contains(check) && isShared(check, graded))
-                .map(check -> of(check, graded, examples, Comments.NONE))
+                .map(check -> of(lab, check, graded, examples, Comments.NONE))
                 .sorted(COMMONEST_FIRST)
                 .toList();
     }
 
-    private static SharedMistake of(String key, List<Entry> graded, Map<String, Example> examples, Comments comments) {
+    private static SharedMistake of(
+            Lab lab, String key, List<Entry> graded, Map<String, Example> examples, Comments comments) {
         Optional<Example> example = Optional.ofNullable(examples.get(key));
         return new SharedMistake(
                 key,
+                MistakeTitle.of(lab, key, example),
                 example.map(Example::check).orElse(key),
                 example.map(Example::message).orElse(""),
                 namesWith(key, graded),
-                comments.byMistake().getOrDefault(key, ""));
+                comments.printable(key));
     }
 
     /** Untouched starters do not count: their authors have made no mistake. */
@@ -158,7 +162,7 @@ public record SharedMistake(String id, String check, String message, List<String
     }
 
     /** {@code 11 share this mistake}, or less if they have less in common. */
-    public String title() {
+    public String extent() {
         boolean one = submissions.size() == 1;
         if (ANSWER.matcher(id).find()) {
             return submissions.size() + (one ? " has" : " have") + " this wrong result";

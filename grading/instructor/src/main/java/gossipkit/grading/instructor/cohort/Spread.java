@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Where scores or marks lie, in points, to two decimals.
@@ -41,6 +42,18 @@ public record Spread(
                 quartile(sorted, 3),
                 quartile(sorted, QUARTERS),
                 mean(sum, sorted.size())));
+    }
+
+    /** The same figures on another scale. */
+    Spread scaled(UnaryOperator<BigDecimal> scale) {
+        UnaryOperator<BigDecimal> to = figure -> scale.apply(figure).setScale(DECIMALS, RoundingMode.HALF_UP);
+        return new Spread(
+                to.apply(minimum),
+                to.apply(lower),
+                to.apply(median),
+                to.apply(upper),
+                to.apply(maximum),
+                to.apply(mean));
     }
 
     String inWords() {

@@ -12,17 +12,22 @@ import gossipkit.grading.gradebook.decision.LostPoints;
 import gossipkit.grading.gradebook.export.MarkSheet;
 import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.cohort.LearnerTable;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.owntests.OwnTestsReport;
 import gossipkit.grading.report.owntests.OwnTestsText;
+import gossipkit.grading.report.text.NotGraded;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cohort report of {@code kit batch --tests}: each submission's score, and how many killed each mutant.
@@ -42,6 +47,16 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         /** The score, or an empty string if there is none: an empty cell is not a zero. */
         public String score() {
             return report.verdict().hasScore() ? report.score().toString() : "";
+        }
+
+        /** The score, and how many mutants are killed, how many tests there are, and how many of them are wrong. */
+        List<String> figures() {
+            if (report.verdict() != Verdict.GRADED) {
+                return List.of(score(), "", "", "");
+            }
+            return Stream.of(score(), report.killed(), report.tests().size(), report.wrong())
+                    .map(String::valueOf)
+                    .toList();
         }
 
         /** Why the submission was not graded; empty if it was. */
@@ -119,8 +134,8 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         return rows.stream().filter(row -> row.report().verdict() == verdict).count();
     }
 
-    /** The rows in page order. An anonymous page sorts by score, since alphabetical order would reveal names. */
-    public List<Row> shown() {
+    /** An anonymous page numbers the rows by score, since alphabetical order would reveal names. */
+    private List<Row> shown() {
         return order.anonymous()
                 ? rows.stream()
                         .sorted(Comparator.comparing((Row row) -> row.report().score())
@@ -129,14 +144,41 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                 : rows;
     }
 
-    /** The total and the notices, with numbers for names if the page is anonymous. */
+    /** The marks and the notices, with numbers for names if the page is anonymous. */
     public MarkSheet shownMarks() {
-        Map<String, String> numbers = new HashMap<>();
+        return order.anonymous() ? marks.anonymous(shownNames()) : marks;
+    }
+
+    /** What the page calls each submission, by its printable name. */
+    private Map<String, String> shownNames() {
+        Map<String, String> names = new HashMap<>();
         List<Row> shown = shown();
+        String number = "Submission %0" + Integer.toString(shown.size()).length() + "d";
         for (int index = 0; index < shown.size(); index++) {
-            numbers.put(Harmless.name(shown.get(index).name()), "Submission " + (index + 1));
+            String name = Harmless.name(shown.get(index).name());
+            names.put(name, order.anonymous() ? String.format(Locale.ROOT, number, index + 1) : name);
         }
-        return order.anonymous() ? marks.anonymous(numbers) : marks;
+        return names;
+    }
+
+    public LearnerTable table() {
+        Map<String, String> names = shownNames();
+        Map<String, LearnerTable.Work> submissions = new HashMap<>();
+        for (Row row : rows) {
+            String name = names.get(Harmless.name(row.name()));
+            Optional<String> link = order.anonymous() ? Optional.empty() : Optional.of(row.link());
+            submissions.put(
+                    name,
+                    new LearnerTable.Work(
+                            name,
+                            link,
+                            NotGraded.title(row.report().verdict()),
+                            row.figures(),
+                            List.of(),
+                            List.of(),
+                            Optional.empty()));
+        }
+        return new LearnerTable(shownMarks(), List.of("Score", "Mutants killed", "Tests", "Wrong tests"), submissions);
     }
 
     /** The link to each submission's report, by its printable name; empty if the page is anonymous. */
@@ -148,15 +190,10 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         return links;
     }
 
-    /** A submission's name, safe to show. */
-    public static String name(Row row) {
-        return Harmless.line(row.name(), Harmless.CHARS_MAX);
-    }
-
     public Page page() {
         return Page.of("Own tests of the lab " + order.lab())
                 .withStyle("sortable.css", "classreport.css")
-                .withScript("sortable.js", "submissions.js");
+                .withScript("sortable.js", "learners.js");
     }
 
     void write(RecordedFolder out) {
@@ -172,17 +209,10 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
     }
 
     private static String line(Row row) {
-        OwnTestsReport report = row.report();
-        boolean ran = report.verdict() == Verdict.GRADED;
-        return CsvLine.of(
-                CsvLine.text(row.name()),
-                row.score(),
-                ran ? report.killed() : "",
-                ran ? report.tests().size() : "",
-                ran ? report.wrong() : "",
-                report.verdict(),
-                row.folder(),
-                CsvLine.text(row.reason()));
+        List<String> cells = new ArrayList<>(List.of(CsvLine.text(row.name())));
+        cells.addAll(row.figures());
+        cells.addAll(List.of(row.report().verdict().toString(), row.folder(), CsvLine.text(row.reason())));
+        return CsvLine.of(cells);
     }
 
     private static String line(Found found) {

@@ -110,7 +110,8 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         List<String> feedback = new ArrayList<>(
                 isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.noteOn(name).ifPresent(feedback::add);
-        OwnTestsFiles files = new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback);
+        OwnTestsFiles files = new OwnTestsFiles(
+                hideMutants ? report.withoutMutantNames() : report, feedback, gradebook.learnersOf(name));
         order.results().folder("reports").folder(submission.folder()).write(files.contents());
         TestsClassReport.Row row = new TestsClassReport.Row(name, submission.folder(), report);
         rows.add(row);

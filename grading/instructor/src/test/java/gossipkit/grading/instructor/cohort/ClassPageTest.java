@@ -82,20 +82,19 @@ class ClassPageTest {
     void theHistogramShowsWhereTheScoresLie() {
         browser.open(ofFour);
 
-        assertThat(browser.find(".figures.minor").getText()).contains("graded\n3", "median score\n95.00");
-        assertThat(browser.all(".histogram li")).hasSize(11);
-        assertThat(browser.all(".histogram .column > span"))
+        assertThat(browser.find("[aria-labelledby=scores] .figures").getText()).contains("graded\n3", "median\n95.00");
+        assertThat(browser.all("[aria-labelledby=scores] .histogram li")).hasSize(11);
+        assertThat(browser.all("[aria-labelledby=scores] .histogram .column > span"))
                 .extracting(column -> column.getSize().height > 100)
                 .containsExactly(false, false, false, false, false, false, true, false, false, true, true);
     }
 
     @Test
-    void whoeverHasNoGradeIsToldWhyInALine() {
-        browser.open(ofFour);
+    void anAnonymousRowStillSaysWhyThereIsNoGrade() throws IOException {
+        browser.open(
+                page("ungraded", new Classes().with("dan", Verdict.NOT_COMPILED).anonymous()));
 
-        assertThat(browser.all(".sortable tbody tr").get(3).getText())
-                .contains("it does not compile", "nothing in dan")
-                .doesNotContain("and more");
+        assertThat(browser.find(".remark").getText()).isEqualTo("not graded: it does not compile");
     }
 
     @Test
@@ -115,7 +114,7 @@ class ClassPageTest {
 
         assertThat(browser.requests()).containsExactly(page.toUri().toString());
         assertThat(browser.consoleErrors()).isEmpty();
-        assertThat(browser.find(".figures.minor").getText()).contains("graded\n1");
+        assertThat(browser.find("[aria-labelledby=scores] .figures").getText()).contains("graded\n1");
         assertThat(browser.find("#mark-count").getText()).isEqualTo("2");
         assertThat(names()).containsExactly("<i>alice.java", "bob.java");
         browser.find(".sortable tbody a").click();
@@ -123,12 +122,12 @@ class ClassPageTest {
     }
 
     @Test
-    void beginsWithWhatNeedsAPerson() {
+    void beginsWithTheMarks() {
         browser.open(ofFour);
 
         assertThat(browser.all("h2"))
                 .extracting(WebElement::getText)
-                .startsWith("Marks and notices", "Submissions", "Scores of the checks", "Shared mistakes");
+                .startsWith("Final marks, out of 100", "4 learners", "Notices", "Scores of the checks");
         assertThat(browser.find(".notices").getText())
                 .isEqualTo("dan\nit does not compile: nothing in dan (rule 21)\nmark given 0.0");
     }
@@ -140,8 +139,7 @@ class ClassPageTest {
 
         browser.find(".shared textarea").sendKeys(comment);
 
-        assertThat(saved())
-                .isEqualTo(Map.of(browser.find(".shared summary .mono").getText(), comment));
+        assertThat(saved()).isEqualTo(Map.of(browser.find(".shared .mono").getText(), comment));
     }
 
     @Test
@@ -214,17 +212,66 @@ class ClassPageTest {
     }
 
     @Test
+    void aCommentThatReportsShowOtherwiseIsSavedOnceABatchHasReadIt() throws IOException {
+        String typed = "- use\ta tab, a soft\u00adhyphen\n::and a command\u200b\n";
+        browser.open(page("tab", pair("ada", "bob")));
+        browser.unfold();
+        browser.run(
+                "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('input', {bubbles: true}))",
+                field("leave.check"),
+                typed);
+        assertThat(browser.all(".draft:not(:empty)")).hasSize(1);
+        Map<String, String> file = saved();
+        assertThat(folder.resolve("comments.csv")).content().contains(",\" - use\ta tab");
+
+        browser.open(page("tab", pair("ada", "bob").commented(file)));
+
+        assertThat(browser.all(".draft")).isEmpty();
+        assertThat(saved()).isEqualTo(file);
+    }
+
+    @Test
+    void theMembersOfATeamShareTheCommentOnTheirSubmission() throws IOException {
+        TestCourse course = new TestCourse(folder, "Name,Team\nEmmy,owls\nKurt,owls\n").handIn("owls");
+        course.graded();
+        ClassReport report =
+                new Classes().with("owls").report(course.book().export().sheet());
+        browser.open(Files.writeString(folder.resolve("team.html"), ClassPage.of(report)));
+        browser.unfold();
+
+        field("submission: owls").sendKeys("Well done");
+
+        assertThat(browser.all("textarea"))
+                .map(field -> field.getDomProperty("value"))
+                .containsExactly("Well done", "Well done");
+        assertThat(saved()).isEqualTo(Map.of("submission: owls", "Well done"));
+    }
+
+    @Test
+    void anAnonymousPageShowsNoCommentOrDraftOnASubmission() throws IOException {
+        Map<String, String> said = Map.of("submission: eve", "Dear Eve");
+        browser.open(page("unnamed", pair("eve", "max").commented(said)));
+        browser.unfold();
+        field("submission: max").sendKeys("Dear Max");
+
+        browser.open(page("unnamed", pair("eve", "max").commented(said).anonymous()));
+
+        assertThat(browser.find("main").getDomProperty("outerHTML")).doesNotContainPattern("(?i)\\b(eve|max)\\b");
+        assertThat(saved()).isEmpty();
+    }
+
+    @Test
     void filtersByNameAndResult() throws IOException {
         Classes all = pair("Zo\u00eb van Dijk", "Zoe Li").with("Ada").with("Zoe Wu", Verdict.NOT_COMPILED);
         browser.open(page("filtered", all));
 
         browser.find("#filter-name").sendKeys("zoe");
-        assertThat(names()).containsExactly("Zoe Li", "Zoe Wu", "Zo\u00eb van Dijk");
-        browser.find("#filter-result [value='passed']").click();
+        assertThat(names()).containsExactly("Zoe Li", "Zo\u00eb van Dijk", "Zoe Wu");
+        browser.find(".choices [value='passed']").click();
         assertThat(names()).containsExactly("Zoe Li", "Zo\u00eb van Dijk");
         browser.find("#filter-name").sendKeys(" dijk");
         assertThat(names()).containsExactly("Zo\u00eb van Dijk");
-        assertThat(browser.find("#filter-count").getText()).isEqualTo("1 of 4 shown");
+        assertThat(browser.find("#filter-count").getText()).isEqualTo("1 of 4 rows shown");
     }
 
     @Test
@@ -237,9 +284,9 @@ class ClassPageTest {
                 .report(course.book().export().sheet());
         browser.open(Files.writeString(folder.resolve("late.html"), ClassPage.of(report)));
 
-        browser.all(".sortable thead button").get(2).click();
+        browser.all(".sortable thead button").get(1).click();
 
-        assertThat(browser.find("[aria-sort]").getText()).isEqualTo("Final mark");
+        assertThat(browser.find("[aria-sort]").getText()).isEqualTo("Mark out of 100");
         assertThat(browser.all(".sortable td.mark")).map(WebElement::getText).containsExactly("67.5", "87.5");
     }
 
@@ -252,13 +299,13 @@ class ClassPageTest {
         browser.open(page("many", all));
 
         assertThat(browser.find("#notices-ZERO summary").getText()).isEqualTo("The mark is 0 (40)");
-        assertThat(browser.find("table.submissions").getLocation().y).isLessThan(700);
+        assertThat(browser.find("table.learners").getLocation().y).isLessThan(700);
     }
 
     @Test
     void sortsByMouse() {
         browser.open(ofFour);
-        WebElement score = browser.all(".sortable thead button").get(1);
+        WebElement score = browser.all(".sortable thead button").get(4);
         score.click();
         assertThat(names()).containsExactly("dan", "carol", "alice", "bob");
         score.click();
@@ -270,7 +317,7 @@ class ClassPageTest {
     @Test
     void sortsByKeyboard() {
         browser.open(ofFour);
-        browser.run("document.querySelector('[aria-label=\"Table of submissions\"]').focus()");
+        browser.run("document.querySelector('[aria-label=\"Table of learners\"]').focus()");
         browser.press(Keys.TAB);
         browser.press(Keys.ENTER);
         assertThat(names()).containsExactly("dan", "carol", "bob", "alice");
@@ -286,7 +333,15 @@ class ClassPageTest {
 
         assertThat(browser.find(".rules details[open]").getText())
                 .contains("leave.check", "expected: one thing", "found: another", "node1");
-        assertThat(browser.all(".sortable tbody tr").get(0).getText()).contains("forgets-leave", "also-forgets-leave");
+    }
+
+    @Test
+    void theFailedChecksOfARowOpenToTheMutantsThatFailThemToo() {
+        browser.open(ofFour);
+        browser.find(".work summary").click();
+
+        assertThat(browser.find(".work details").getText())
+                .contains("leave.check", "forgets-leave, also-forgets-leave");
     }
 
     @Test
@@ -383,11 +438,11 @@ class ClassPageTest {
         Table table =
                 Table.read(Files.writeString(folder.resolve("comments.csv"), text), Comments.LAYOUT, warning -> {});
         return Comments.of(table, SharedMistake.possibleKeys(Swim.LAB, List.of("leave.check")))
-                .byMistake();
+                .byKey();
     }
 
     private static List<String> names() {
-        return browser.all(".sortable tbody th").stream()
+        return browser.all(".learners .name").stream()
                 .filter(WebElement::isDisplayed)
                 .map(WebElement::getText)
                 .toList();

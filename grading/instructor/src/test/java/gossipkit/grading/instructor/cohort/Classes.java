@@ -17,12 +17,15 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.gradebook.export.ListedNotice;
+import gossipkit.grading.gradebook.export.MarkRow;
+import gossipkit.grading.gradebook.export.MarkScale;
 import gossipkit.grading.gradebook.export.MarkSheet;
 import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.instructor.cohort.ClassReport.Setting;
 import gossipkit.grading.instructor.cohort.Entry.Sources;
 import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
 import gossipkit.grading.report.platform.Reports;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -79,8 +82,8 @@ public final class Classes {
         return with(name, report.withFiles(Optional.of(files)), "class Starter {}");
     }
 
-    Classes commented(Map<String, String> byMistake) {
-        comments = new Comments(new TreeMap<>(byMistake));
+    Classes commented(Map<String, String> byKey) {
+        comments = new Comments(new TreeMap<>(byKey));
         return this;
     }
 
@@ -133,8 +136,24 @@ public final class Classes {
                         Optional.of(Points.ZERO),
                         new Notice(Notice.Kind.ZERO, entry.whyNoGrade())))
                 .toList();
-        String total = gathering.entries().size() + " learners";
-        return report(mistakes, new MarkSheet(List.of(), zeros, Map.of(), total, List.of(), MarkSheet.Upload.NONE));
+        List<MarkRow> rows = gathering.entries().stream()
+                .map(entry -> row(entry.name(), Optional.of(entry.score()).filter(_ -> entry.counts()), entry.passed()))
+                .toList();
+        return report(mistakes, new MarkSheet(List.of(), zeros, rows, MarkScale.PERCENT, MarkSheet.Upload.NONE));
+    }
+
+    /** The row of a submission that stands for its author, as in a batch without a roster. */
+    static MarkRow row(String name, Optional<Points> mark, boolean passed) {
+        MarkRow.Result result = passed ? MarkRow.Result.PASSED : MarkRow.Result.NOT_PASSED;
+        return new MarkRow(
+                name,
+                List.of(),
+                List.of(name),
+                mark.isPresent() ? result : MarkRow.Result.NO_MARK,
+                mark.map(points -> new MarkRow.Given(points, points.toString(), true)),
+                BigDecimal.ZERO,
+                "",
+                Optional.empty());
     }
 
     public ClassReport report(MarkSheet marks) {

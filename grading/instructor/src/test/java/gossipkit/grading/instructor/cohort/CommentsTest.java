@@ -45,6 +45,14 @@ class CommentsTest {
     }
 
     @Test
+    void aCommentOnASubmissionThatIsGoneGetsANotice() throws IOException {
+        assertThat(Comments.of(table("Submission:ada,See me"), KEYS).unusedIn(new Gathering(List.of())))
+                .extracting(Notice::text)
+                .containsExactly(
+                        "no report shows your comment on submission: ada, because no submission has that name");
+    }
+
+    @Test
     void manyUnusedCommentsShareOneNotice() throws IOException {
         String rows = IntStream.range(10_000_000, 10_019_000)
                 .mapToObj(answer -> "leave.check answer " + answer + ",Look again")
@@ -53,12 +61,12 @@ class CommentsTest {
         assertThat(Comments.of(table(rows), KEYS).unusedIn(new Gathering(List.of())))
                 .extracting(Notice::text)
                 .containsExactly("no report shows 19000 of your comments, such as that on leave.check answer 10000000,"
-                        + " because none lists their mistakes");
+                        + " because none has their mistakes or names");
     }
 
     @Test
     void linesOnTheSameMistakeAreJoinedInTheirOrder() throws IOException {
-        assertThat(Comments.of(table("G3,One\nleave.check,Other\ng3,Two"), KEYS).byMistake())
+        assertThat(Comments.of(table("G3,One\nleave.check,Other\ng3,Two"), KEYS).byKey())
                 .containsEntry("G3", "One\nTwo");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import gossipkit.grading.core.diagram.Diagrams;
 import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Message;
@@ -48,9 +49,9 @@ class SharedMistakeTest {
     void aCommentOnAClauseReachesItsGroupAndOneOnACheckAllWhoFailIt() {
         Comments comments = new Comments(new TreeMap<>(Map.of(TOO_FEW, "Send more", "leave.check", "Read G3")));
 
-        assertThat(comments.on(breaking(TOO_FEW, "leave")))
+        assertThat(comments.on("ada", breaking(TOO_FEW, "leave")))
                 .containsExactly("on " + TOO_FEW + ": Send more", "on leave.check: Read G3");
-        assertThat(comments.on(breaking(TOO_MANY, "leave"))).containsExactly("on leave.check: Read G3");
+        assertThat(comments.on("ada", breaking(TOO_MANY, "leave"))).containsExactly("on leave.check: Read G3");
     }
 
     @Test
@@ -67,10 +68,48 @@ class SharedMistakeTest {
         Comments comments = new Comments(new TreeMap<>(Map.of(shared.get(0).id(), "Count again")));
 
         assertThat(shared)
-                .extracting(SharedMistake::title, SharedMistake::submissions)
+                .extracting(SharedMistake::extent, SharedMistake::submissions)
                 .containsExactly(tuple("2 have this wrong result", List.of("ada", "eve")));
-        assertThat(comments.on(four)).containsExactly("on leave.check: Count again");
-        assertThat(comments.on(nine)).isEmpty();
+        assertThat(comments.on("ada", four)).containsExactly("on leave.check: Count again");
+        assertThat(comments.on("ada", nine)).isEmpty();
+    }
+
+    @Test
+    void aTitleSaysTheMistakeInWords() {
+        Failure threw = Failure.of("threw for ada").causedBy("AdasException");
+        ClassicMistake classic = Swim.LAB.classicMistakes().getFirst();
+
+        assertThat(titleOf(breaking(TOO_FEW, "leave")))
+                .isEqualTo("Breaks the rule \""
+                        + Swim.LAB.clause(TOO_FEW).orElseThrow().sentence() + "\"");
+        assertThat(titleOf(report(Outcome.FAILED, Failure.of("4 members\nnode1, ..."), "ping_ack")))
+                .isEqualTo("Fails the check \"ping ack: check\". Found: 4 members");
+        assertThat(titleOf(report(Outcome.CRASHED, threw, "leave")))
+                .isEqualTo("Fails the check \"leave: check\". Found: the submission threw an exception");
+        assertThat(MistakeTitle.of(Swim.LAB, classic.toString(), Optional.empty()))
+                .isEqualTo("Classic mistake: " + classic.name());
+    }
+
+    private static String titleOf(GradeReport report) {
+        Classes pair = new Classes().with("ada", report, "").with("bob", report, "");
+        return pair.report().shared().getFirst().title();
+    }
+
+    @Test
+    void aPersonalCommentReachesOnlyItsSubmissionAndMakesNoGroup() {
+        Map<String, String> said = Map.of("submission: ada", "See me", TOO_FEW, "Send more");
+        Comments comments = new Comments(new TreeMap<>(said));
+        GradeReport report = breaking(TOO_FEW, "leave");
+
+        assertThat(comments.on("ada", report)).containsExactly("See me", "on " + TOO_FEW + ": Send more");
+        assertThat(comments.on("Ada", report)).containsExactly("on " + TOO_FEW + ": Send more");
+        assertThat(new Classes()
+                        .with("ada", report, "")
+                        .commented(said)
+                        .report()
+                        .shared())
+                .extracting(SharedMistake::id)
+                .containsExactly(TOO_FEW);
     }
 
     @Test
@@ -105,7 +144,7 @@ class SharedMistakeTest {
         Classes all = new Classes().with("ada", onlyGuarantee, "").with("bob", onlyGuarantee, "");
 
         assertThat(all.report().otherChecks()).extracting(SharedMistake::id).containsExactly("leave.check");
-        assertThat(new Comments(new TreeMap<>(Map.of("leave.check", "Run it"))).on(onlyGuarantee))
+        assertThat(new Comments(new TreeMap<>(Map.of("leave.check", "Run it"))).on("ada", onlyGuarantee))
                 .containsExactly("on leave.check: Run it");
     }
 
