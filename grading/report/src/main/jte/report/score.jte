@@ -1,4 +1,5 @@
 @import gossipkit.grading.report.html.ReportPage
+@import gossipkit.grading.report.text.ReportMark
 @import gossipkit.grading.report.text.Result
 
 @param ReportPage page
@@ -6,14 +7,14 @@
 <section class="card score stack" aria-label="Result">
 @if(page.isGraded())
 @if(page.limitedMark().isPresent())
-<p class="total"><span class="soft">mark:</span> <strong id="limited-mark" class="number ${page.tone().css()}">${page.limitedMark().get().toString()}</strong> <span class="soft">of ${page.report().maxScore()}</span></p>
+<p class="total"><span class="soft">mark of the code:</span> <strong id="limited-mark" class="number ${page.tone().css()}">${page.limitedMark().get().toString()}</strong> <span class="soft">of ${page.report().maxScore()}, ${ReportMark.whyLower(page.report())}</span></p>
 @endif
 <p class="total${page.scoreCounts() ? "" : " minor"}">@if(!page.scoreCounts())<span class="soft">score of the checks:</span> @endif<strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
 <div class="scale" style="--mark: ${Result.isOfOneTask(page.report()) ? 100 : page.report().lab().passMark()}%">
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>
 <p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">${page.scope()}</span></p>
-@if(page.mark().isPresent())
+@if(page.mark().isPresent() && page.limitedMark().isEmpty())
 <p id="mark"><strong>${page.mark().get()}</strong></p>
 @endif
 @if(page.next().isPresent())

@@ -63,8 +63,16 @@ public final class ReportMark {
         if (mark.points().equals(score.points())) {
             return Optional.empty();
         }
-        String why = mark.rule() == Mark.Rule.STARTER ? "for the untouched starter" : "the limit without a pass";
         return Optional.of("mark of the " + (lab.isTestsOnly() ? "tests" : "code") + ": " + mark.points() + " of "
-                + score.maxPoints() + ", " + why);
+                + score.maxPoints() + ", " + whyLower(mark));
+    }
+
+    /** The end of the {@link #line(GradeReport) line}, for a report that has one. */
+    public static String whyLower(GradeReport report) {
+        return whyLower(MarkingScheme.markOf(report.lab(), scoreOf(report)));
+    }
+
+    private static String whyLower(Mark mark) {
+        return mark.rule() == Mark.Rule.STARTER ? "for the untouched starter" : "the limit without a pass";
     }
 }

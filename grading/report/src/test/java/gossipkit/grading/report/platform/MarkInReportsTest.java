@@ -26,7 +26,9 @@ class MarkInReportsTest {
         Map<String, String> files = ReportFiles.ofGrade(Reports.losing(305), ReplayCommands.inHandout("exercise"), 1);
 
         for (String name : List.of("report.txt", "report.md", "report.html", "gradescope.json", "classroom.json")) {
-            assertThat(files.get(name)).as(name).contains("mark of the code: 69.0 of 100, the limit without a pass");
+            assertThat(files.get(name).replaceAll("</?(span|strong)[^>]*>", ""))
+                    .as(name)
+                    .contains("mark of the code: 69.0 of 100, the limit without a pass");
         }
         assertThat(json(files, "report.json").get("score").asDouble()).isEqualTo(69.5);
         assertThat(results(files)).containsOnly(69.0);
