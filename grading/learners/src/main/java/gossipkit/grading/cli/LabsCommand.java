@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.report.text.Columns;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,12 +23,14 @@ final class LabsCommand extends Subcommand {
     @Option(names = "--begun", description = "Print only the names of the labs that you have begun, for a script.")
     private boolean begun;
 
+    /** The workflows add this to {@code --begun}: the three components of a {@link Push}. */
+    @Option(names = "--push", arity = "3", hidden = true)
+    private List<String> push = List.of();
+
     @Override
     protected ExitStatus execute() {
         if (begun) {
-            Labs.all().stream()
-                    .filter(new StarterChanges(equipment.kit())::hasWork)
-                    .forEach(terminal::println);
+            begunLabs().forEach(terminal::println);
             return ExitStatus.OK;
         }
         Labs.flagship().terms().course().ifPresent(name -> terminal.println(name + "\n"));
@@ -46,6 +49,16 @@ final class LabsCommand extends Subcommand {
         }
         terminal.print(new Columns(Set.of()).text(rows));
         return ExitStatus.OK;
+    }
+
+    private List<Lab> begunLabs() {
+        List<Lab> labs = Labs.all().stream()
+                .filter(new StarterChanges(equipment.kit())::hasWork)
+                .toList();
+        return push.isEmpty()
+                ? labs
+                : new WorkflowLabs(equipment.kit(), new Push(push.get(0), push.get(1), push.get(2)), terminal::notice)
+                        .among(labs, Instant.now());
     }
 
     private String instructions(Lab lab) {

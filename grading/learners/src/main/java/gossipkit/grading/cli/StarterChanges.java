@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.MisplacedCode;
 import gossipkit.grading.core.search.OwnTests;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -78,6 +79,23 @@ public record StarterChanges(KitFolder kit) {
         } catch (IOException unreadable) {
             // Grading that lab names the cause.
             return true;
+        }
+    }
+
+    /** A checksum of the code or tests that {@code grade} finds of that lab. Comments and layout do not change it. */
+    String checksumOfWork(Lab lab) throws IOException {
+        if (lab.isTestsOnly()) {
+            return checksumOfTests(lab);
+        }
+        Path folder = kit.exercise(lab);
+        if (!Files.isDirectory(folder) && !new MisplacedCode(kit, lab).exists()) {
+            return checksum(List.of());
+        }
+        try {
+            return new Subjects(kit).starter(lab).sources().codeHash();
+        } catch (Ungradable why) {
+            // The reason may name the folder, which differs between two copies of the same work.
+            return why.verdict() + checksum(Files.isDirectory(folder) ? sources(lab, folder) : List.of());
         }
     }
 

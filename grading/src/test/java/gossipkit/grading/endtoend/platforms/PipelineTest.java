@@ -53,7 +53,7 @@ class PipelineTest {
         KitRun.of("package", "gitlab", "--out", repository).ending(0);
 
         assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 25", "only=\"tides\"");
-        assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:25");
+        assertThat(repository.resolve(PIPELINE)).content().contains("maven:3-eclipse-temurin-25");
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class PipelineTest {
         Object yaml =
                 new Load(LoadSettings.builder().build()).loadFromString(Files.readString(repository.resolve(file)));
         JsonNode tree = new ObjectMapper().valueToTree(yaml);
-        JsonNode script = file.equals(WORKFLOW) ? tree.findValue("run") : tree.at("/grade/script/0");
+        JsonNode script = file.equals(WORKFLOW) ? tree.findValues("run").getLast() : tree.at("/grade/script/0");
         return Script.run(
                 repository,
                 List.of("bash", "-ec", script.asString()),

@@ -151,7 +151,7 @@ class TestsOnlyPackagesTest {
                                 "GITHUB_STEP_SUMMARY=../summary.md",
                                 "bash",
                                 "-ec",
-                                workflow.findValue("run").asString()));
+                                workflow.findValues("run").getLast().asString()));
         return Files.readString(folder.resolve("summary.md"));
     }
 

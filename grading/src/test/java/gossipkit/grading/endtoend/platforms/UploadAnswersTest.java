@@ -223,7 +223,11 @@ class UploadAnswersTest {
     }
 
     private static Answer onGitHub(Path box) throws Exception {
-        runFailingJob(box, yaml(box.resolve(".github/workflows/grade.yml")).findValue("run"));
+        runFailingJob(
+                box,
+                yaml(box.resolve(".github/workflows/grade.yml"))
+                        .findValues("run")
+                        .getLast());
         return new Answer(inReports(box.resolve("temp/grade/swim")).score(), Files.readString(box.resolve("summary")));
     }
 

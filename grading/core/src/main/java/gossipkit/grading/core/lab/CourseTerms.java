@@ -2,6 +2,10 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -35,6 +39,9 @@ public record CourseTerms(
         Marking marking) {
 
     public static final CourseTerms NONE = named(Optional.empty());
+
+    /** A time without a zone has surely passed only when it has passed everywhere. */
+    private static final ZoneId LAST_ZONE = ZoneOffset.ofHours(-12);
 
     public CourseTerms {
         dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
@@ -70,6 +77,17 @@ public record CourseTerms(
 
     public Optional<Deadline> due() {
         return deadline.map(text -> Deadline.parse(text, UsageError::new));
+    }
+
+    /** Whether the last accepted day has passed, for a learner without an extension. Without a late policy, that is the deadline. */
+    public boolean isFinishedAt(Instant now) {
+        long lastDay = late.map(LatePolicy::lastAcceptedDay).orElse(0L);
+        if (deadline.isEmpty() || lastDay == Long.MAX_VALUE) {
+            return false;
+        }
+        Deadline due = due().orElseThrow();
+        LocalDateTime end = late.orElse(LatePolicy.DEFAULT).endOfDay(due.lastMinute(), lastDay);
+        return !now.isBefore(end.atZone(due.zoneId().orElse(LAST_ZONE)).toInstant());
     }
 
     public boolean drops(String task) {

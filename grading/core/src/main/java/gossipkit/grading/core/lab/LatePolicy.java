@@ -77,13 +77,24 @@ public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Opt
         return daysOf(Duration.between(lastMinute, handIn.truncatedTo(ChronoUnit.MINUTES)));
     }
 
+    /** The first minute in which a hand-in has more late days than these. */
+    public LocalDateTime endOfDay(LocalDateTime lastMinute, long lateDays) {
+        Duration delay = Duration.ofDays(lateDays);
+        return lastMinute.plus(delay.compareTo(grace) > 0 ? delay : grace).plusMinutes(1);
+    }
+
+    /** The last late day on which work can earn a point; {@link Long#MAX_VALUE} if it always can. */
+    public long lastAcceptedDay() {
+        return Math.min(maxDays.map(Integer::longValue).orElse(Long.MAX_VALUE), lastDayWithPoints());
+    }
+
     /** Whether so many late days leave nothing of full marks. */
     public boolean costsEverything(long days) {
         return days > lastDayWithPoints();
     }
 
     /** The last late day that leaves something of full marks; {@link Long#MAX_VALUE} if each does. */
-    public long lastDayWithPoints() {
+    private long lastDayWithPoints() {
         return perDay.signum() == 0
                 ? Long.MAX_VALUE
                 : BigDecimal.valueOf(100)

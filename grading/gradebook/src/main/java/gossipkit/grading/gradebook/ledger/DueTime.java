@@ -3,13 +3,10 @@ package gossipkit.grading.gradebook.ledger;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.gradebook.platform.PlatformDate;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,14 +26,14 @@ public record DueTime(Optional<Deadline> deadline, LatePolicy policy, Optional<L
 
     /** The first moment at which work is late. */
     public Instant end() {
-        return endAfter(policy.grace());
+        return endOfDay(0);
     }
 
     /** The first moment at which work has more late days than these. */
     public Instant endOfDay(long lateDays) {
-        return lateDays == Long.MAX_VALUE
+        return lateDays == Long.MAX_VALUE || lastMinute.isEmpty()
                 ? Instant.MAX
-                : Collections.max(List.of(end(), endAfter(Duration.ofDays(lateDays))));
+                : policy.endOfDay(lastMinute.get(), lateDays).atZone(zone()).toInstant();
     }
 
     public LocalDateTime local(Instant time) {
@@ -46,12 +43,6 @@ public record DueTime(Optional<Deadline> deadline, LatePolicy policy, Optional<L
     public String text(Instant time) {
         return PlatformDate.text(local(time)) + " "
                 + deadline.map(Deadline::zone).orElse("UTC");
-    }
-
-    private Instant endAfter(Duration delay) {
-        return lastMinute
-                .map(due -> due.plus(delay).plusMinutes(1).atZone(zone()).toInstant())
-                .orElse(Instant.MAX);
     }
 
     private ZoneId zone() {

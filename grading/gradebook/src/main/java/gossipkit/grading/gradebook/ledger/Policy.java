@@ -53,7 +53,7 @@ public record Policy(
 
     /** The first moment from which no new commit can earn a point. */
     public Instant endOfAcceptedDays(DueTime due) {
-        return due.endOfDay(Math.min(daysAllowed(), late().lastDayWithPoints()));
+        return due.endOfDay(acceptsLateCommits ? late().lastAcceptedDay() : 0);
     }
 
     /** An extension alone makes no commit late. */

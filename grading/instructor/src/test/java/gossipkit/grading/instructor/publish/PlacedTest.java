@@ -11,7 +11,7 @@ class PlacedTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             github/grade.yml         | JAVA_21 | java-version: 25
-            gitlab/gitlab-ci.yml     | JAVA_25 | eclipse-temurin:25
+            gitlab/gitlab-ci.yml     | JAVA_25 | maven:3-eclipse-temurin-25
             gradescope/setup.sh      | JAVA_17 | openjdk-25-jdk
             gradescope/setup.sh      | JAVA_25 | openjdk-25-jdk
             runtime/grade.sh         | JAVA_21 | a JDK, 25 or newer

@@ -60,7 +60,7 @@ class PlatformTest {
     @CsvSource({
         "GITHUB, .github/workflows/grade.yml, java-version: 25, java-version: 26",
         "GITHUB, .github/workflows/grade.yml, timeout-minutes: \\d+, timeout-minutes: 10",
-        "GITLAB, .gitlab-ci.yml, temurin:25, temurin:26",
+        "GITLAB, .gitlab-ci.yml, temurin-25, temurin-26",
         "GITLAB, .gitlab-ci.yml, only=\"\", only=\"sets\""
     })
     void anEditOfAFilledInValueStays(Platform platform, String path, String before, String after) throws IOException {

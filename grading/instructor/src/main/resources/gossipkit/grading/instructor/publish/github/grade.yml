@@ -1,4 +1,5 @@
 # GitHub Actions: grades each lab that the learner has begun, at each push. The job passes if all of these pass.
+# After its last accepted day, a lab is graded only if the push changes its code.
 # The kit replaces this file only if you have not edited it. Checksum: @checksum@
 name: grade
 
@@ -13,10 +14,24 @@ jobs:
   grade:
     runs-on: ubuntu-24.04
     timeout-minutes: @minutes@ # set by kit package
+    env:
+      # Zeros for a new branch, and empty in a manual run.
+      BEFORE: ${{ github.event.before }}
+      DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # The history tells which labs a push changes.
+          fetch-depth: 0
+      - name: Fetch the commit that a forced push has replaced
+        if: ${{ github.event.forced }}
+        # Without that commit, each begun lab is graded.
+        continue-on-error: true
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          git -c credential.helper='!f() { echo username=x-access-token; echo "password=$TOKEN"; }; f' fetch origin "$BEFORE"
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
@@ -27,11 +42,11 @@ jobs:
       # and memory, and there are no secrets to read.
       - name: Grade
         run: |
-          labs=$(bash grading/kit labs --begun) || exit
+          labs=$(bash grading/kit labs --begun --push "$BEFORE" "$GITHUB_REF_NAME" "$DEFAULT_BRANCH") || exit
           # The lab that kit package got with --lab. If it is empty, all labs count.
           only="@only@"
           [ -z "$only" ] || labs=$(printf '%s\n' $labs | grep -Fx "$only" || true)
-          [ -n "$labs" ] || echo "Nothing to grade: you have not begun ${only:-any lab}." | tee -a "$GITHUB_STEP_SUMMARY"
+          [ -n "$labs" ] || echo "Nothing to grade. ${only:+The lab }${only:-A lab} is graded once you have begun it, and after its last accepted day only if a push changes its code." | tee -a "$GITHUB_STEP_SUMMARY"
           status=0
           failed=
           for lab in $labs; do
