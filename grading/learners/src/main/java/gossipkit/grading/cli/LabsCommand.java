@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.push.Push;
 import gossipkit.grading.report.text.Columns;
 import java.time.Instant;
 import java.util.ArrayList;

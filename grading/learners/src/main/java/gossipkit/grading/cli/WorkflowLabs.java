@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.push.Push;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.push.Push;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

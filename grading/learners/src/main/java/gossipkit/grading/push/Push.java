@@ -1,4 +1,4 @@
-package gossipkit.grading.cli;
+package gossipkit.grading.push;
 
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.process.Program;
@@ -14,14 +14,14 @@ import java.util.stream.Stream;
  * @param before the branch's commit before the push; zeros if the branch is new, and empty if no push started the run
  * @param branch the branch or tag that was pushed
  */
-record Push(String before, String branch, String defaultBranch) {
+public record Push(String before, String branch, String defaultBranch) {
 
-    boolean isManualRun() {
+    public boolean isManualRun() {
         return before.isEmpty();
     }
 
     /** Whether it creates the default branch, so that all its files are new. */
-    boolean isFirst() {
+    public boolean isFirst() {
         return createsBranch() && branch.equals(defaultBranch);
     }
 
@@ -35,7 +35,7 @@ record Push(String before, String branch, String defaultBranch) {
      * @return false if the clone lacks that commit, as a shallow one does
      * @throws IOException if git cannot be run
      */
-    boolean checkOutEarlierFiles(Path clone, Path target) throws IOException {
+    public boolean checkOutEarlierFiles(Path clone, Path target) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("index")) {
             // With an index of its own, git changes nothing in the clone.
             Git git = new Git(clone, scratch.path().resolve("index"));
