@@ -116,8 +116,8 @@ class ClassPageTest {
         assertThat(browser.consoleErrors()).isEmpty();
         assertThat(browser.find("[aria-labelledby=scores] .figures").getText()).contains("graded\n1");
         assertThat(browser.find("#mark-count").getText()).isEqualTo("2");
-        assertThat(names()).containsExactly("<i>alice.java", "bob.java");
-        browser.find(".sortable tbody a").click();
+        assertThat(names()).containsExactly("bob.java", "<i>alice.java");
+        browser.find(".learners tbody tr:last-child a").click();
         assertThat(browser.find("h1").getText()).isEqualTo("<i>alice.java");
     }
 
