@@ -39,6 +39,7 @@
 <div><dt>marks.json, exports.json, hand-ins.csv</dt><dd>The marks, exports and hand-in times that the next run compares with.</dd></div>
 <div><dt>.gossipkit.sha256</dt><dd>The checksums that show which files you have edited.</dd></div>
 <div><dt>replaced/</dt><dd>The edited files that later runs have replaced.</dd></div>
+<div><dt>returns/, returns.json</dt><dd>After collect: the reports that kit return pushes, and where.</dd></div>
 <div><dt>kept/</dt><dd>The cached grades.</dd></div>
 <div><dt>private/</dt><dd>With a hidden seed: the cached grades, and complete reports with replay commands.</dd></div>
 <div><dt>earlier-reports/</dt><dd>The reports of submissions that are gone.</dd></div>

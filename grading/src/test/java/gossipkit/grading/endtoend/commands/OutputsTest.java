@@ -93,15 +93,23 @@ class OutputsTest {
                 "hunt OUT --lab sets --roster OUT-roster.csv --hidden-seed OUT-seed.txt",
                 "batch OUT/../in --no-mutants --jobs 1 --roster OUT-roster.csv --out OUT",
                 "batch OUT/../in --no-mutants --jobs 1 --hidden-seed OUT-seed.txt --out OUT",
-                "batch OUT/../in --tests --lab versions --jobs 1 --out OUT"
+                "batch OUT/../tests --tests --lab versions --jobs 1 --out OUT"
             })
     void nothingThatIsTypedIntoAnyFileIsLost(String command) throws Exception {
         handIn("ada");
-        write("tests/NothingTest.java", "class NothingTest { @org.junit.jupiter.api.Test void runs() {} }");
+        write("tests/bob/RegisterTest.java", """
+                class RegisterTest {
+                    @org.junit.jupiter.api.Test
+                    void runs() {
+                        new gossipkit.exercise.versions.VersionedRegister("a");
+                    }
+                }
+                """);
         write("out-roster.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,ada,,10.00\n");
-        write("out-seed.txt", "a secret that is long enough");
+        kit("hidden-seed --out OUT-seed.txt").ending(0);
         Path out = folder.resolve("out");
-        kit(command);
+        KitRun first = kit(command);
+        assertThat(out).as(first.err()).isNotEmptyDirectory();
         Map<String, byte[]> edited = new TreeMap<>();
         for (Map.Entry<String, Path> file : CodeSources.filesIn(out).entrySet()) {
             if (!file.getKey().matches("(.*/)?(kept/.*|\\.gossipkit.sha256)|batch.lock|results-format.json")) {

@@ -38,8 +38,11 @@ class RecipesIT {
 
     private static final Path DOCS = Checkout.path("grading/docs");
     private static final String TWO_HOUR_LAB = "YOUR-COURSE.md#a-two-hour-lab";
-    private static final Map<String, String> PREREQUISITES =
-            Map.of("YOUR-COURSE.md#update-a-handout", "YOUR-COURSE.md#handouts");
+    private static final Map<String, String> PREREQUISITES = Map.of(
+            "YOUR-COURSE.md#update-a-handout",
+            "YOUR-COURSE.md#handouts",
+            "SUBMISSIONS.md#return-the-reports",
+            "SUBMISSIONS.md#collect-git-repositories");
 
     @TempDir
     private static Path shared;

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.report.Schemas;
 import java.io.IOException;
@@ -60,6 +61,8 @@ class TutorialIT {
                 .allSatisfy(Schemas::assertValid);
         assertThat(folder.resolve("handout/.github/workflows/grade.yml")).isNotEmptyFile();
         assertThat(results.resolve("reports/aturing/report.html")).content().contains("no indirect probe");
+        assertThat(new WorkingFolder(folder).git("-C hosted/swim-aturing show feedback:report.html"))
+                .contains("no indirect probe");
         assertThat(folder.resolve("mutation/report.html"))
                 .content()
                 .containsSubsequence("no-indirect-probe", "aSilentMemberIsProbedThroughOthers");

@@ -29,4 +29,11 @@ public final class PathOrder {
             return entries.filter(wanted).sorted(PORTABLE).toList();
         }
     }
+
+    /** The path from a folder to a file. It is relative where possible, so that both can move together. */
+    public static Path between(Path folder, Path file) {
+        Path from = folder.toAbsolutePath().normalize();
+        Path to = file.toAbsolutePath().normalize();
+        return from.getRoot().equals(to.getRoot()) ? from.relativize(to) : to;
+    }
 }

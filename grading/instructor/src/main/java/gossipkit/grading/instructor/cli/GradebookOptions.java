@@ -31,6 +31,7 @@ import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.collect.Deliveries;
 import gossipkit.grading.instructor.migration.ResultsMigration;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.MarkingScheme.Work;
@@ -150,6 +151,7 @@ final class GradebookOptions {
             BatchLock lock = new BatchLock(OutputFolder.ownerOnly(terms.out()).path());
             try (lock) {
                 ResultsFormat.write(terms.out());
+                terms.results().delete(Deliveries.FILE);
                 terms.save();
                 handIns.ifPresent(reader -> reader.write(terms.results()));
             }

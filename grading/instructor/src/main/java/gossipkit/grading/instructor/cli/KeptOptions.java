@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
@@ -148,7 +149,7 @@ final class KeptOptions {
         }
         filesToDrop.addAll(names);
         if (hasOrigin(option)) {
-            put(OptionsFolder.originOf(option), pathFromResults(file));
+            put(OptionsFolder.originOf(option), PathOrder.between(out(), file));
         }
         if (kept.isPresent() && ADJUSTMENT_TABLES.contains(option)) {
             warnOfLoss(option, layout, earlier -> droppedRows(earlier, table));
@@ -159,13 +160,6 @@ final class KeptOptions {
     /** A saved roster gives no files to upload, so it may be older than the one that was downloaded last. */
     private static boolean hasOrigin(String option) {
         return !option.equals("roster");
-    }
-
-    /** Relative where possible, so that the results folder and its tables can move together. */
-    private Path pathFromResults(Path file) {
-        Path from = out().toAbsolutePath().normalize();
-        Path to = file.toAbsolutePath().normalize();
-        return from.getRoot().equals(to.getRoot()) ? from.relativize(to) : to;
     }
 
     /** The kit cannot tell whether an edited table is meant for these marks, or for another lab. */

@@ -11,6 +11,7 @@ import gossipkit.grading.gradebook.export.MarkRecord;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.instructor.clones.SeenCommits;
+import gossipkit.grading.instructor.collect.Deliveries;
 import gossipkit.grading.instructor.exam.Hunt;
 import gossipkit.grading.instructor.migration.ResultTables;
 import gossipkit.grading.instructor.migration.ResultsMigration;
@@ -34,7 +35,9 @@ record ResultsFolder(RecordedFolder files, Work work) {
             ExportRecord.FILE,
             "hand-ins.csv",
             "code-with-days.csv",
-            SeenCommits.FILE);
+            SeenCommits.FILE,
+            Deliveries.FILE,
+            Deliveries.FOLDER);
 
     Path out() {
         return files.path();

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.clones;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -22,11 +23,16 @@ public record Look(
         SortedMap<String, String> branches,
         SortedMap<String, String> tags) {
 
-    /** The tip of the default branch. If that does not exist, a repository's only branch stands in for it. */
+    /** The branch to which {@code return} pushes reports. */
+    public static final String FEEDBACK = "feedback";
+
+    /** The tip of the default branch. If that does not exist, the only branch beside {@link #FEEDBACK} stands in for it. */
     public Optional<String> head() {
-        return branches.size() == 1
-                ? Optional.of(branches.firstEntry().getValue())
-                : Optional.ofNullable(branches.get(defaultBranch));
+        List<String> others = branches.keySet().stream()
+                .filter(name -> !name.equals(FEEDBACK))
+                .toList();
+        boolean needsStandIn = !branches.containsKey(defaultBranch) && others.size() == 1;
+        return Optional.ofNullable(branches.get(needsStandIn ? others.getFirst() : defaultBranch));
     }
 
     /** The commits of all branches and tags. */

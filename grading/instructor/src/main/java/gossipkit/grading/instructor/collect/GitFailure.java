@@ -11,7 +11,7 @@ final class GitFailure extends Exception {
     private static final int CHARS_MAX = 300;
 
     private static final Pattern COMPLAINT =
-            Pattern.compile("(?i)^(fatal|error|ssh): |denied|not found|host key|could not be found");
+            Pattern.compile("(?i)^(fatal|error|ssh): |rejected|denied|not found|host key|could not be found");
     private static final Pattern NEEDS_PASSWORD =
             Pattern.compile("could not read (Username|Password)|unable to get password");
     private static final Pattern REFUSED = Pattern.compile("Authentication failed|Permission denied \\(|error: 40[13]");
@@ -56,6 +56,9 @@ final class GitFailure extends Exception {
         }
         if (REFUSED.matcher(errors).find()) {
             return "the server refuses your credentials";
+        }
+        if (errors.contains("[remote rejected]")) {
+            return "the server rejects the push";
         }
         return MISSING.matcher(errors).find() ? "the repository does not exist, or you may not read it" : "git failed";
     }

@@ -52,6 +52,12 @@ record Listing(String defaultBranch, SortedMap<String, String> objects, SortedMa
         return new Listing(defaultBranch, otherObjects, otherPeeled);
     }
 
+    /** That branch or tag alone, if it is listed. */
+    Listing only(String ref) {
+        String next = ref + "\0";
+        return new Listing(defaultBranch, objects.subMap(ref, next), peeled.subMap(ref, next));
+    }
+
     boolean isEmpty() {
         return objects.isEmpty();
     }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.apache.commons.io.FilenameUtils;
 import org.eclipse.jgit.lib.Config;
 
-/** A git folder that {@code collect} owns. Git only adds objects to it, which is safe at any moment of a kill. */
+/** A git folder that the kit owns. Git only adds objects to it, which is safe at any moment of a kill. */
 record LocalRepository(Path gitFolder) {
 
     private static final String UNBORN_HEAD = "ref: refs/heads/main\n";
@@ -52,6 +52,14 @@ record LocalRepository(Path gitFolder) {
     /** Lets this repository use the objects of the lender, when it is in that place. */
     void borrow(Path lender, LocalRepository place) {
         OutputFolder.writeFile(gitFolder.resolve(ALTERNATES), place.pathTo(lender));
+    }
+
+    /** Lets a temporary repository use the objects of the lender, which may be on another drive. */
+    void borrowFromAfar(Path lender) throws IOException {
+        OutputFolder.writeFile(
+                gitFolder.resolve(ALTERNATES),
+                FilenameUtils.separatorsToUnix(
+                                lender.toRealPath().resolve("objects").toString()) + "\n");
     }
 
     boolean borrows(Path lender) throws IOException {

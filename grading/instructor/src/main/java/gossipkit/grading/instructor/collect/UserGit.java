@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,11 +77,14 @@ final class UserGit {
      * @param gitFolder a repository in the place where git will work, since the user's settings may depend on that
      */
     UserGit withBatchSsh(Path gitFolder) {
+        String configured = in(gitFolder).setting("core.sshCommand").orElse("");
+        return new UserGit(GitEnvironment.withBatchSsh(environment, configured), limits, command);
+    }
+
+    Optional<String> setting(String key) {
         try {
-            String configured = in(gitFolder)
-                    .run("config", "--default=", "--get", "core.sshCommand")
-                    .strip();
-            return new UserGit(GitEnvironment.withBatchSsh(environment, configured), limits, command);
+            return Optional.of(run("config", "--default=", "--get", key).strip())
+                    .filter(value -> !value.isEmpty());
         } catch (GitFailure e) {
             throw new UsageError("cannot read your settings of git: " + e.getMessage(), e);
         }

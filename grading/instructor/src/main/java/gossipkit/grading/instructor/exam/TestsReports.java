@@ -16,6 +16,7 @@ import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
+import gossipkit.grading.instructor.batch.ReturnedReports;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.report.marking.MarkingScheme;
 import gossipkit.grading.report.marking.Score;
@@ -25,9 +26,11 @@ import gossipkit.grading.report.owntests.OwnTestsText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Writes the reports and marks of {@code kit batch --tests}. */
 public final class TestsReports implements BatchPipeline.ScoredReports {
@@ -40,6 +43,9 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
     private final boolean hideMutants;
     private final long seed;
 
+    /** A repository has one returned report. If the lab has code, it is the one on that. */
+    private final Optional<ReturnedReports> returned;
+
     private final StarterCode starterCode;
     private final Set<String> starters = ConcurrentHashMap.newKeySet();
     private final List<TestsClassReport.Row> rows = new ArrayList<>();
@@ -50,6 +56,9 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         this.grader = grader;
         this.gradebook = gradebook;
         this.hideMutants = hideMutants;
+        this.returned = order.lab().isTestsOnly()
+                ? Optional.of(new ReturnedReports(order, gradebook.ledger()))
+                : Optional.empty();
         this.starterCode = grader.starterCode();
         this.seed = order.seed().forOwnTests();
     }
@@ -110,8 +119,9 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         List<String> feedback = new ArrayList<>(
                 isPartOfMark ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.noteOn(name).ifPresent(feedback::add);
-        OwnTestsFiles files = new OwnTestsFiles(
-                hideMutants ? report.withoutMutantNames() : report, feedback, gradebook.learnersOf(name));
+        OwnTestsReport shown = hideMutants ? report.withoutMutantNames() : report;
+        returned.ifPresent(reports -> reports.add(submission, report.verdict(), () -> toReturn(name, shown)));
+        OwnTestsFiles files = new OwnTestsFiles(shown, feedback, gradebook.learnersOf(name));
         order.results().folder("reports").folder(submission.folder()).write(files.contents());
         TestsClassReport.Row row = new TestsClassReport.Row(name, submission.folder(), report);
         rows.add(row);
@@ -119,10 +129,18 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         return new Grade(name, report.verdict(), false);
     }
 
+    private ReturnedReports.Texts toReturn(String name, OwnTestsReport report) {
+        List<String> lines = Stream.concat(Stream.of(ReturnedReports.NO_MARK), gradebook.noteOn(name).stream())
+                .toList();
+        Map<String, String> texts = new OwnTestsFiles(report, lines, gradebook.learnersOf(name)).contents();
+        return new ReturnedReports.Texts(texts.get("tests.md"), texts.get("tests.html"));
+    }
+
     @Override
     public synchronized void finish(RecordedFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
         new TestsClassReport(order, rows, gradebook.export().sheet()).write(out);
         gradebook.export().write(out);
+        returned.ifPresent(ReturnedReports::finish);
     }
 }
