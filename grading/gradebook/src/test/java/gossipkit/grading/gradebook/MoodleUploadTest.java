@@ -3,11 +3,11 @@ package gossipkit.grading.gradebook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.decision.Decider;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.platform.Learner;

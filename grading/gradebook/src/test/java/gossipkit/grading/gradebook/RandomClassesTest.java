@@ -2,11 +2,11 @@ package gossipkit.grading.gradebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.RandomClass.Naming;

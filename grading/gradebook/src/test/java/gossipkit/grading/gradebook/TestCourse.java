@@ -2,9 +2,9 @@ package gossipkit.grading.gradebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Backups;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.ImportFile;

@@ -1,7 +1,6 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.KitCommand;
-import gossipkit.grading.core.base.RecordedFile;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.PrintedOutput;
@@ -11,6 +10,7 @@ import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.explanation.Explainer;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.output.RecordedFile;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.SampleJson;

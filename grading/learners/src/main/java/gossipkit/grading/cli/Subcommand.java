@@ -1,10 +1,10 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFile;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFile;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;

@@ -32,8 +32,8 @@ class ReturnTest {
         teacher = new WorkingFolder(folder);
         write("course/course.yaml", "labs: {versions: {deadline: 2099-01-01 12:00 UTC}}");
         write("roster.csv", "Name,Login\nAda Byron,ada\nBob Kahn,bob\n");
-        host("ada", "solution:versions");
-        host("bob", "mutant:a-delete-answers-nothing-new");
+        host("bob", "solution:versions");
+        host("ada", "mutant:a-delete-answers-nothing-new");
         teacher.kit(0, COLLECT);
     }
 
@@ -47,7 +47,9 @@ class ReturnTest {
                     @net.jqwik.api.Example
                     @gossipkit.tests.Check(rules = "V1")
                     void planted() {
-                        throw new AssertionError("planted answer");
+                        var register = gossipkit.tests.Subject.make(gossipkit.versions.Register.class, "a");
+                        var seen = register.write(gossipkit.versions.Context.empty(), gossipkit.net.Bytes.utf8("planted"));
+                        gossipkit.tests.Demands.demandEqual("V1", "a planted answer", false, register.delete(seen).equals(seen));
                     }
                 }
                 """);

@@ -3,9 +3,9 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.nio.file.Files;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.cli.StarterChanges;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;

@@ -3,12 +3,12 @@ package gossipkit.grading.endtoend.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;

@@ -1,9 +1,9 @@
 package gossipkit.grading.endtoend.platforms;
 
-import gossipkit.grading.core.base.Backups;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.instructor.publish.Platform;
 import java.io.IOException;
 import java.nio.file.FileSystem;

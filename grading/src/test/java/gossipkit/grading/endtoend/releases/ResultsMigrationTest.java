@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkRecord;

@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.export;
 
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.ledger.Plural;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.export;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.decision.Decision;
 import gossipkit.grading.gradebook.decision.Grades;
 import gossipkit.grading.gradebook.ledger.Ledger;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.export;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.ledger.Plural;
 import gossipkit.grading.gradebook.platform.Learner;

@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook.export;
 
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.platform.CanvasExport;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MoodleWorksheet;

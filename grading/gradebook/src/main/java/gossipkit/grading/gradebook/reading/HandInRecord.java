@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.reading;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.gradebook.ledger.HandIn;
 import gossipkit.grading.gradebook.platform.Learner;

@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook.reading;
 
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.RecordedFolder;
 import java.nio.file.Path;
 
 /** What a results folder remembers of the code that earlier batches saw. */

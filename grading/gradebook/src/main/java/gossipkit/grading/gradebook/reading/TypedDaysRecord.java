@@ -1,8 +1,8 @@
 package gossipkit.grading.gradebook.reading;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.ledger.Notice;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.table.Table;

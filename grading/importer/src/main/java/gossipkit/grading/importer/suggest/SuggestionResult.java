@@ -1,10 +1,10 @@
 package gossipkit.grading.importer.suggest;
 
-import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.PathOrder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.output.EarlierOutput;
+import gossipkit.grading.core.output.RecordedFolder;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.LearnersView;
 import java.nio.file.Path;
 
@@ -43,7 +43,7 @@ public record BatchOrder(
 
     /** The folder for what leads to a hidden seed, made so that only its owner can open it. */
     RecordedFolder privateResults() {
-        OutputFolder.closed(out().resolve(PRIVATE));
+        OutputFolder.closed(new OutputFolder(out()).path().resolve(PRIVATE));
         return results.folder(PRIVATE);
     }
 

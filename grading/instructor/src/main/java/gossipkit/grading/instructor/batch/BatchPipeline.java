@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;

@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.GradedCodeHasher;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;

@@ -2,11 +2,11 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;

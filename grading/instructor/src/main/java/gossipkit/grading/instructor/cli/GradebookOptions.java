@@ -2,13 +2,13 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.ImportFile;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.export.MarkChanges;
 import gossipkit.grading.gradebook.export.MarkRecord;

@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.FileErrors;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkRecord;

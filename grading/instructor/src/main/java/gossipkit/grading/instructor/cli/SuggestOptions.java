@@ -2,14 +2,14 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.IsolationOption;
-import gossipkit.grading.core.base.Backups;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.CompiledSubject;

@@ -2,9 +2,9 @@ package gossipkit.grading.instructor.clones;
 
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.ledger.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;

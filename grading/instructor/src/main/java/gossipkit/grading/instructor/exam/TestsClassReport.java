@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;

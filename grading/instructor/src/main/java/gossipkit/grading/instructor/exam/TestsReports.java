@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;

@@ -1,13 +1,13 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.core.base.Backups;
-import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.EarlierOutput;
+import gossipkit.grading.core.output.RecordedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

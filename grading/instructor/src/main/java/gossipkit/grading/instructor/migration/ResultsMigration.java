@@ -1,13 +1,13 @@
 package gossipkit.grading.instructor.migration;
 
-import gossipkit.grading.core.base.Checksums;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.Checksums;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.gradebook.export.ExportRecord;
 import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.gradebook.export.MarkFactor;

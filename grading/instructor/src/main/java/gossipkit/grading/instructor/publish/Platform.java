@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.EarlierOutput;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;

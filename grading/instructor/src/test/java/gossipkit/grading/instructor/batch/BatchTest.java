@@ -3,15 +3,15 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.ChecksummedJson;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

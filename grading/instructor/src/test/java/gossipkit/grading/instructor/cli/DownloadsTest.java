@@ -3,13 +3,13 @@ package gossipkit.grading.instructor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;

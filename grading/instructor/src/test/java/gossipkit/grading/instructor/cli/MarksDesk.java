@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.export.MarkSheet;

@@ -6,7 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.instructor.batch.OptionsFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package gossipkit.grading.instructor.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.io.IOException;
 import java.nio.file.Files;

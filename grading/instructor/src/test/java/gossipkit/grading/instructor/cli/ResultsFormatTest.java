@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.ResultsFormat;
 import gossipkit.grading.report.Schemas;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;

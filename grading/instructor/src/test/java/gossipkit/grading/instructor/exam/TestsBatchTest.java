@@ -3,12 +3,12 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.gradebook.Gradebook;

@@ -1,13 +1,13 @@
 package gossipkit.grading.mutation.report;
 
-import gossipkit.grading.core.base.Backups;
-import gossipkit.grading.core.base.EarlierOutput;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.RecordedFolder;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.output.Backups;
+import gossipkit.grading.core.output.EarlierOutput;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.importer.suggest.SuggestionResult;
 import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.SuggestedTests;

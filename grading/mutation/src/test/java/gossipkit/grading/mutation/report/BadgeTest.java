@@ -2,7 +2,7 @@ package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Backups;
+import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitResults;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import gossipkit.grading.cli.Equipment;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;

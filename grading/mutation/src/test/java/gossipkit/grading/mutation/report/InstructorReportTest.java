@@ -3,8 +3,8 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.analysis.Witness;
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.core.result.ValueMismatch;
 import gossipkit.grading.mutation.Exclusion;
 import gossipkit.grading.mutation.MutantResult.Status;

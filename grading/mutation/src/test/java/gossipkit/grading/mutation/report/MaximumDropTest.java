@@ -3,8 +3,8 @@ package gossipkit.grading.mutation.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.PitFindings;
 import gossipkit.grading.mutation.PitOutcome;

@@ -2,10 +2,10 @@ package gossipkit.grading.mutation.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.base.Backups;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.PitFindings;

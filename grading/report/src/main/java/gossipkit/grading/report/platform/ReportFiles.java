@@ -1,7 +1,7 @@
 package gossipkit.grading.report.platform;
 
-import gossipkit.grading.core.base.EarlierOutput;
-import gossipkit.grading.core.base.RecordedFolder;
+import gossipkit.grading.core.output.EarlierOutput;
+import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.html.ReportPage;

@@ -1,5 +1,9 @@
-package gossipkit.grading.core.base;
+package gossipkit.grading.core.output;
 
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

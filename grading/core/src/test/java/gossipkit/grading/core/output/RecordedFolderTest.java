@@ -1,10 +1,14 @@
-package gossipkit.grading.core.base;
+package gossipkit.grading.core.output;
 
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
-package gossipkit.grading.core.base;
+package gossipkit.grading.core.output;
 
+import gossipkit.grading.core.base.TextFile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

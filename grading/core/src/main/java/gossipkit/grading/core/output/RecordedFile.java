@@ -1,5 +1,8 @@
-package gossipkit.grading.core.base;
+package gossipkit.grading.core.output;
 
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.UserCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
