@@ -14,7 +14,7 @@
 </th>
 <td class="number right mark" data-value="${mark == null ? -1 : mark.points().tenths()}">@if(mark != null)<strong>${mark.text()}</strong>@if(!mark.written())<p class="soft file">not written</p>@endif@endif</td>
 <td>@template.piece.badge(text = result.label(), tone = result.tone())</td>
-<td class="number right late" data-value="${LearnerTable.sortValue(LearnerTable.lateDays(row))}">${LearnerTable.lateDays(row)}</td>
+<td class="number right late" data-value="${LearnerTable.lateOrder(row)}">${LearnerTable.lateDays(row)}</td>
 @for(int column = 0; column < table.figures().size(); column++)
 <td class="number right figure" data-value="${LearnerTable.sortValue(table.figure(row, column))}">${table.figure(row, column)}</td>
 @endfor

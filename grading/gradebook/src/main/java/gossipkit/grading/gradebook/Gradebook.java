@@ -142,6 +142,24 @@ public final class Gradebook {
                 .reduce((some, next) -> some + " + " + next);
     }
 
+    /**
+     * The submission from which the marks of that one's owners come: itself, or another of theirs. Empty while none of
+     * them has a mark, or if their marks come from different submissions.
+     */
+    public Optional<String> markedFor(String submission) {
+        List<Learner> owners = ledger.ownersOf(submission);
+        List<String> marked = owners.stream()
+                .map(this::decisionOn)
+                .filter(decision -> decision.mark().isPresent())
+                .flatMap(decision -> decision.sources().stream())
+                .map(Source::name)
+                .distinct()
+                .toList();
+        return marked.size() == 1 && ledger.ownersOf(marked.getFirst()).containsAll(owners)
+                ? Optional.of(marked.getFirst())
+                : Optional.empty();
+    }
+
     /** The final mark for the report on a submission whose scores are all entered. */
     public Feedback accountOf(String submission) {
         boolean isScored = grades.scoreOf(submission, scheme().work()).isPresent();

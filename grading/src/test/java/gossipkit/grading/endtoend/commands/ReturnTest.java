@@ -71,7 +71,7 @@ class ReturnTest {
         for (String file : List.of("README.md", "report.html")) {
             assertThat(teacher.git("-C hosted/ada show feedback:" + file))
                     .contains(
-                            "Read the rules again",
+                            "on a hidden check: Read the rules again",
                             "Ada Byron",
                             teacher.git("-C hosted/ada rev-parse --short main").strip())
                     .doesNotContain("planted", "41.7", seed, folder.toString(), "Kahn");
@@ -94,6 +94,36 @@ class ReturnTest {
 
         assertThat(folder.resolve("grades/final.csv")).hasContent(marks);
         assertThat(teacher.kit(0, "return grades")).contains("0 pushed, 2 unchanged");
+    }
+
+    @Test
+    void eachMemberOfATeamGetsTheReportThatCountsOnceThatIsDecided() throws Exception {
+        write("groups.csv", "name,group\nAda Byron,owls\nBob Kahn,owls\n");
+        teacher.kit(0, COLLECT + " --groups groups.csv");
+        teacher.kit(0, BATCH + " --groups groups.csv");
+        assertThat(teacher.kit(1, "return grades")).contains("0 pushed", "2 skipped", "see final.csv");
+        teacher.git("-C hosted/bob pull -q -s ours --no-rebase --no-edit --allow-unrelated-histories ../ada main");
+        teacher.kit(0, COLLECT + " --groups groups.csv");
+        teacher.kit(0, BATCH);
+
+        assertThat(teacher.kit(0, "return grades")).contains("2 pushed");
+
+        assertThat(teacher.git("-C hosted/ada show feedback:README.md"))
+                .contains("passed: 100.0")
+                .isEqualTo(teacher.git("-C hosted/bob show feedback:README.md"));
+    }
+
+    @Test
+    void workThatIsTooLateCountsAsLateAndGetsItsCommentOnceItHasAMark() throws Exception {
+        write("course/course.yaml", "labs: {versions: {deadline: 2001-01-01 12:00 UTC}}");
+        write("adjust.csv", "name,mark,reason\nAda Byron,0,late\n");
+        write("comments.csv", "check,comment\nsubmission: ada,Come and see me\n");
+        teacher.kit(0, BATCH + " --adjust adjust.csv --comments comments.csv");
+
+        assertThat(teacher.kit(1, "return grades")).contains("1 pushed", "1 skipped");
+
+        assertThat(teacher.git("-C hosted/ada show feedback:README.md")).contains("Come and see me", "came in time");
+        assertThat(folder.resolve("grades/class.html")).content().contains("data-choices=\"all no_mark late");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param name as on the roster, or else the submission's
  * @param ids what else the learner is known by: numbers, logins, e-mail addresses and the team
  * @param submissions the one that counts; several if that is not clear
+ * @param isTooLate whether the work is refused as late. Such commits have no late days, since none of them counts
  * @param reason how the mark was calculated or why it is missing, and the learner's notices
  * @param decision present if a line in {@code --adjust} would settle a notice
  */
@@ -23,6 +24,7 @@ public record MarkRow(
         Result result,
         Optional<Given> mark,
         BigDecimal lateDays,
+        boolean isTooLate,
         String reason,
         Optional<AdjustLine> decision) {
 
@@ -44,7 +46,7 @@ public record MarkRow(
     public record Given(Points points, String text, boolean written) {}
 
     public boolean isLate() {
-        return lateDays.signum() > 0;
+        return isTooLate || lateDays.signum() > 0;
     }
 
     /** A copy with only the figures. Masking the reason could miss a name in a branch, group or file. */
@@ -57,6 +59,7 @@ public record MarkRow(
                 result,
                 mark,
                 lateDays,
+                isTooLate,
                 "",
                 decision.map(_ -> AdjustLine.HIDDEN));
     }

@@ -1,6 +1,9 @@
 package gossipkit.grading.gradebook.export;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.gradebook.decision.Decision;
+import gossipkit.grading.gradebook.ledger.Notice;
+import gossipkit.grading.gradebook.ledger.Rule;
 import gossipkit.grading.gradebook.ledger.Source;
 import gossipkit.grading.gradebook.platform.Learner;
 import gossipkit.grading.gradebook.platform.MarkColumn;
@@ -41,6 +44,7 @@ final class MarkRows {
                         .orElse(MarkRow.Result.NO_MARK),
                 result.mark().map(mark -> new MarkRow.Given(mark.points(), textOf(mark), result.isWritten())),
                 result.decision().terms().lateness().days(),
+                result.decision().outcome() instanceof Decision.Withheld(Notice why) && why.rule() == Rule.TOO_LATE,
                 result.reason(),
                 lines.of(result));
     }
@@ -54,6 +58,7 @@ final class MarkRows {
                 MarkRow.Result.UNMATCHED,
                 Optional.empty(),
                 BigDecimal.ZERO,
+                false,
                 reason,
                 Optional.of(lines.ofUnmatched(submission)));
     }

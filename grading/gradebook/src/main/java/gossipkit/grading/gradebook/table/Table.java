@@ -52,7 +52,11 @@ public final class Table {
 
     /** Warns of a guessed encoding or no rows. Throws a {@link UsageError} for a bad file, size or layout. */
     public static Table read(Path file, TableLayout layout, Consumer<String> warnings) {
-        Table table = new Table(TableHeader.find(TableFile.grids(file, SizeLimit.OF_INPUT, warnings), layout), layout);
+        TableHeader header = TableHeader.find(TableFile.grids(file, SizeLimit.OF_INPUT, warnings), layout);
+        if (!layout.values().isEmpty()) {
+            header.requireNoOther(layout);
+        }
+        Table table = new Table(header, layout);
         if (table.rows.isEmpty() && !layout.values().isEmpty()) {
             warnings.accept(table.source() + " has no rows");
         }

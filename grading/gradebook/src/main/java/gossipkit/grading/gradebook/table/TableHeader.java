@@ -132,6 +132,20 @@ record TableHeader(CellGrid grid, int index, List<String> names) {
         return "\"" + Harmless.line(String.join(", ", cells), QUOTE_CHARS_MAX) + "\"";
     }
 
+    /** Refuses tables that were joined although their columns differ: values would be read from the wrong ones. */
+    void requireNoOther(TableLayout layout) {
+        List<String> own = keys().subList(0, Table.widthOf(names));
+        for (int line = 0; line < grid.lines().size(); line++) {
+            TableHeader other =
+                    new TableHeader(grid, line, grid.lines().get(line).cells());
+            List<String> keys = other.keys().subList(0, Table.widthOf(other.names));
+            if (layout.columnsNamedIn(keys) > 1 && layout.missingIn(keys).isEmpty() && !keys.equals(own)) {
+                throw new UsageError(other.place() + ": the header " + quoted(other.names) + " differs from "
+                        + quoted(names) + ": keep one of them, and put all values into its columns");
+            }
+        }
+    }
+
     List<String> keys() {
         return names.stream()
                 .map(name -> name.length() > NAME_CHARS_MAX ? name : NormalizedWords.key(name))

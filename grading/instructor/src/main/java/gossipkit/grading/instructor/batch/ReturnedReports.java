@@ -4,14 +4,18 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.gradebook.ledger.Ledger;
+import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.export.MarkExport;
 import gossipkit.grading.instructor.clones.CollectedFolder;
 import gossipkit.grading.instructor.clones.CollectedRepository;
 import gossipkit.grading.instructor.collect.Deliveries;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Prepares what {@code return} pushes. A batch of submissions that {@code collect} did not fetch prepares nothing. */
@@ -21,15 +25,17 @@ public final class ReturnedReports {
     public static final String NO_MARK = "your final mark is in the gradebook";
 
     private final BatchOrder order;
-    private final Ledger ledger;
+    private final Gradebook gradebook;
     private final CollectedFolder collected;
-    private final Map<String, Deliveries.Delivery> ready = new ConcurrentSkipListMap<>();
-    private final Map<String, String> skipped = new ConcurrentSkipListMap<>();
+    private final boolean isCollected;
+    private final Map<String, String> folders = new ConcurrentHashMap<>();
 
-    public ReturnedReports(BatchOrder order, Ledger ledger) {
+    public ReturnedReports(BatchOrder order, Gradebook gradebook) {
         this.order = order;
-        this.ledger = ledger;
+        this.gradebook = gradebook;
         this.collected = new CollectedFolder(order.folder());
+        this.isCollected =
+                Files.isDirectory(order.folder()) && !collected.names().isEmpty();
     }
 
     /** The two forms of a report. */
@@ -41,34 +47,38 @@ public final class ReturnedReports {
      * @param texts must have nothing that only the instructor, or only one member of a team, may read
      */
     public void add(Submission submission, Verdict verdict, Supplier<Texts> texts) {
-        String name = submission.name();
-        Optional<CollectedRepository> repository = collected.read(name);
-        if (repository.isEmpty()) {
-            skipped.put(name, "was not fetched by collect");
-        } else if (ledger.ownersOf(name).isEmpty()) {
-            skipped.put(name, "counts for nobody on the roster");
-        } else if (!verdict.hasScore()) {
-            skipped.put(name, "has no score: see grades.csv");
-        } else {
+        if (isCollected && verdict != Verdict.GRADER_ERROR) {
             Texts report = texts.get();
             order.results()
                     .folder(Deliveries.FOLDER)
                     .folder(submission.folder())
                     .write(Map.of(Deliveries.README, report.markdown, Deliveries.PAGE, report.html));
-            ready.put(
-                    name,
-                    new Deliveries.Delivery(
-                            name, submission.folder(), repository.get().url()));
+            folders.put(submission.name(), submission.folder());
         }
     }
 
+    /** Gives each repository the report behind its owners' marks, which in a team may be on another member's. */
     public void finish() {
-        if (!collected.names().isEmpty()) {
-            List<String> reasons = skipped.entrySet().stream()
-                    .map(why -> Harmless.name(why.getKey()) + " " + why.getValue())
-                    .toList();
-            String folder = PathOrder.withSlashes(PathOrder.between(order.out(), order.folder()));
-            new Deliveries(order.lab().id(), folder, List.copyOf(ready.values()), reasons).write(order.results());
+        if (!isCollected) {
+            return;
         }
+        List<Deliveries.Delivery> reports = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
+        for (String name : new TreeSet<>(gradebook.ledger().sources().keySet())) {
+            Optional<CollectedRepository> repository = collected.read(name);
+            Optional<String> folder = gradebook.markedFor(name).map(folders::get);
+            if (repository.isEmpty()) {
+                skipped.add(Harmless.name(name) + " was not fetched by collect");
+            } else if (gradebook.ledger().ownersOf(name).isEmpty()) {
+                skipped.add(Harmless.name(name) + " counts for nobody");
+            } else if (folder.isEmpty()) {
+                skipped.add(Harmless.name(name) + " has no report that a mark rests on: see " + MarkExport.MARKS);
+            } else {
+                reports.add(new Deliveries.Delivery(
+                        name, folder.get(), repository.get().url()));
+            }
+        }
+        String lender = PathOrder.withSlashes(PathOrder.between(order.out(), order.folder()));
+        new Deliveries(order.lab().id(), lender, reports, skipped).write(order.results());
     }
 }

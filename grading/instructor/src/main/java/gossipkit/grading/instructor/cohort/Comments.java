@@ -159,11 +159,23 @@ public record Comments(SortedMap<String, String> byKey) {
 
     /** Those for the author of that submission and its report, safe to print. The personal one comes first. */
     public List<String> on(String submission, GradeReport report) {
+        return on(submission, report, report);
+    }
+
+    /**
+     * The same for a reader who may see less than the instructor did.
+     *
+     * @param commented the report with the mistakes that the keys name
+     * @param shown the reader's report, which may mask hidden checks
+     */
+    public List<String> on(String submission, GradeReport commented, GradeReport shown) {
+        Collection<String> visible = SharedMistake.commentKeysOf(shown);
         Stream<String> personal =
                 Stream.of(keyOf(submission)).filter(byKey::containsKey).map(this::printable);
-        Stream<String> shared = SharedMistake.commentKeysOf(report).stream()
+        Stream<String> shared = SharedMistake.commentKeysOf(commented).stream()
                 .filter(byKey::containsKey)
-                .map(key -> "on " + SharedMistake.withoutAnswer(key) + ": " + printable(key));
+                .map(key -> "on " + (visible.contains(key) ? SharedMistake.withoutAnswer(key) : "a hidden check") + ": "
+                        + printable(key));
         return Stream.concat(personal, shared).toList();
     }
 }

@@ -109,9 +109,15 @@ public record LearnerTable(MarkSheet marks, List<String> figures, Map<String, Wo
 
     /** The late days; an empty string if there are none. */
     public static String lateDays(MarkRow row) {
-        return row.isLate()
-                ? row.lateDays().round(DAYS_SHOWN).stripTrailingZeros().toPlainString()
-                : "";
+        if (row.lateDays().signum() > 0) {
+            return row.lateDays().round(DAYS_SHOWN).stripTrailingZeros().toPlainString();
+        }
+        return row.isTooLate() ? "too late" : "";
+    }
+
+    /** What the late days are sorted by. Work that is too late comes last. */
+    public static String lateOrder(MarkRow row) {
+        return row.isTooLate() ? Integer.toString(Integer.MAX_VALUE) : sortValue(lateDays(row));
     }
 
     /** What a cell with that figure is sorted by. An empty one comes first. */

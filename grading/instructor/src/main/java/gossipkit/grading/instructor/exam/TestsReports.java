@@ -56,9 +56,8 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
         this.grader = grader;
         this.gradebook = gradebook;
         this.hideMutants = hideMutants;
-        this.returned = order.lab().isTestsOnly()
-                ? Optional.of(new ReturnedReports(order, gradebook.ledger()))
-                : Optional.empty();
+        this.returned =
+                order.lab().isTestsOnly() ? Optional.of(new ReturnedReports(order, gradebook)) : Optional.empty();
         this.starterCode = grader.starterCode();
         this.seed = order.seed().forOwnTests();
     }

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.gradebook.TestCourse;
 import gossipkit.grading.gradebook.export.MarkRow;
 import gossipkit.grading.gradebook.ledger.Notice;
+import gossipkit.grading.gradebook.reading.Adjustments;
+import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines that the cohort report proposes for {@code --adjust} do what it says. */
 class AdjustLinesTest {
@@ -97,6 +102,19 @@ class AdjustLinesTest {
                 .singleElement()
                 .returns(List.of("emmy.zip"), MarkRow::submissions)
                 .returns(MarkRow.Result.PASSED, MarkRow::result);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"name,mark,points,days,until,commit,reason", "Name,Mark,Reason", "name,points,mark,until,reason"
+            })
+    void aSecondHeaderWithOtherColumnsIsNamed(String own) throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("joined.csv"),
+                own + "\nEmmy,60\nname,points,mark,days,commit,submission,reason\nEmmy,,93.5,,,,reviewed\n");
+
+        assertThatThrownBy(() -> Table.read(table, Adjustments.layout(CourseTerms.NONE), _ -> {}))
+                .hasMessageContainingAll("differs from", "keep one of them");
     }
 
     @Test

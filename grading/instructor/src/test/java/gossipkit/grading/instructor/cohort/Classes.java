@@ -152,6 +152,7 @@ public final class Classes {
                 mark.isPresent() ? result : MarkRow.Result.NO_MARK,
                 mark.map(points -> new MarkRow.Given(points, points.toString(), true)),
                 BigDecimal.ZERO,
+                false,
                 "",
                 Optional.empty());
     }

@@ -46,7 +46,7 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark, Optio
         return new TreeMap<>(Map.of(
                 "tests.json", OwnTestsJson.of(report),
                 "tests.txt", head + OwnTestsText.of(report, Paint.PLAIN) + account(),
-                "tests.md", OwnTestsText.markdown(report, account()),
+                "tests.md", OwnTestsText.markdown(report, head, account()),
                 "tests.html", Templates.fill("owntests/tests.jte", this)));
     }
 }

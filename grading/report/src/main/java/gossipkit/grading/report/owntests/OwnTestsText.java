@@ -103,12 +103,13 @@ public final class OwnTestsText {
                 .collect(Collectors.joining(", "));
     }
 
-    /** {@code tests.md}, for the summary of a GitHub job: the score, then the report and its ending in fenced code. */
-    static String markdown(OwnTestsReport report, String ending) {
+    /** {@code tests.md}, for the summary of a GitHub job: the score, then the report with its head and ending in fenced code. */
+    static String markdown(OwnTestsReport report, String head, String ending) {
         String score = report.verdict().hasScore() ? "score 0.0" : "no score";
         String title = report.verdict() == Verdict.GRADED ? summary(report) : score + ": not graded";
-        String text =
-                (of(report, Paint.PLAIN) + ending).replace(FENCE, NO_FENCE).stripTrailing();
+        String text = (head + of(report, Paint.PLAIN) + ending)
+                .replace(FENCE, NO_FENCE)
+                .stripTrailing();
         return "# Own tests: " + title + "\n\n" + FENCE + "text\n" + text + "\n" + FENCE + "\n";
     }
 

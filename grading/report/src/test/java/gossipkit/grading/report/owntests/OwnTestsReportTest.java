@@ -139,7 +139,7 @@ class OwnTestsReportTest {
 
     @Test
     void theMarkdownHasTheScoreInItsTitleAndFencesTheRest() {
-        assertThat(OwnTestsText.markdown(REPORT, ""))
+        assertThat(OwnTestsText.markdown(REPORT, "", ""))
                 .startsWith(
                         "# Own tests: score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong; 1 more not graded\n")
                 .contains("```text\nGossip Kit")
@@ -164,7 +164,7 @@ class OwnTestsReportTest {
         assertThat(fault.message()).isEqualTo("?[2J``` ::error::x #?[error]y");
         OwnTestsReport report =
                 report(Verdict.GRADED, Optional.empty(), List.of(OwnTestResult.wrong("a", fault)), List.of());
-        assertThat(OwnTestsText.markdown(report, ""))
+        assertThat(OwnTestsText.markdown(report, "", ""))
                 .containsOnlyOnce("```text\n")
                 .doesNotContain("[2J```");
     }
