@@ -7,6 +7,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.output.RecordedFolder;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -214,7 +215,7 @@ class QueueKitTest {
                 String name = out.relativize(file).toString();
                 // The checksum of a kept grade covers its time.
                 String text = Files.readString(file).replaceAll("\"millis\":\\d+|^\\{\"sha256\":\"\\w+\"", "");
-                all.add(List.of("times.csv", "class.html").contains(name) ? name : name + "\n" + text);
+                all.add(List.of("times.csv", RecordedFolder.RECORD).contains(name) ? name : name + "\n" + text);
             }
         }
         return all;
