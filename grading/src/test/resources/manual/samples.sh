@@ -43,9 +43,11 @@ git init -q clones/ghopper
 commit submissions/ghopper/VersionedRegister.java 2027-03-01T12:00:00Z
 commit "$correct" 2027-03-02T12:00:00Z
 
-for login in abyron ghopper; do
-    git clone -q --bare clones/ghopper "hosted/ds-versions-$login.git"
-done
+git clone -q --bare clones/ghopper hosted/ds-versions-ghopper.git
+git init -q --bare hosted/ds-versions-abyron.git
+git --git-dir=hosted/ds-versions-abyron.git --work-tree=submissions/abyron add VersionedRegister.java
+git --git-dir=hosted/ds-versions-abyron.git --work-tree=submissions/abyron \
+    -c user.name=Ada -c user.email=ada@uni.example -c commit.gpgsign=false commit -qm Work
 
 # With these cached grades, most recipes run no check.
 kit course new course
