@@ -135,7 +135,8 @@ class ReturnTest {
         new Subjects().find(subject).files().forEach((name, text) -> write("hosted/" + login + "/" + name, text));
         teacher.git("-C hosted/" + login + " init -q -b main");
         teacher.git("-C hosted/" + login + " add .");
-        teacher.git("-C hosted/" + login + " commit -qm Done");
+        teacher.git("-C hosted/" + login + " -c user.name=" + login + " -c user.email=" + login
+                + "@example.org commit -qm Done");
     }
 
     private void write(String name, String text) {
