@@ -1,6 +1,8 @@
 package gossipkit.grading.core.lab;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +16,12 @@ import java.util.stream.Stream;
  */
 public record Guarantee(String check, String sentence, List<Item> laterTasks, List<String> dependsOn) {
 
+    /** Each format of each report asks for these ids many times. */
+    private static final Map<String, String> TASKS_IN_IDS = new ConcurrentHashMap<>();
+
     /** The id of the check that tests this guarantee in runs that also use the later task's operations. */
     public String checkWith(Item laterTask) {
-        return check + "-with-" + CheckInfo.kebab(laterTask.id());
+        return check + "-with-" + TASKS_IN_IDS.computeIfAbsent(laterTask.id(), CheckInfo::kebab);
     }
 
     /** The id of an optional check with a larger run than a pass needs. It does not affect the pass. */

@@ -44,16 +44,21 @@ public final class ReportFiles {
                 ? new Feedback(List.of()).withComments(feedback.comments())
                 : feedback;
         String text = feedback.text();
-        String markdown = text.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
         Map<String, String> files = new LinkedHashMap<>();
         files.put("report.json", JsonReport.of(report, feedback.comments()));
         files.put("report.txt", text + TextReport.inFile(report, commands, hintSteps));
         files.put("report.html", new ReportPage(report, commands, hintSteps, feedback).html());
-        files.put("report.md", markdown + MarkdownReport.of(report, commands, hintSteps));
+        files.put("report.md", markdown(report, commands, hintSteps, feedback));
         files.put("junit.xml", JunitReport.of(report, commands, hintSteps, feedback.comments()));
         files.put("gradescope.json", GradescopeReport.of(report, commands, hintSteps, mark, account.all()));
         files.put("classroom.json", ClassroomReport.of(report, commands, hintSteps, mark, account));
         return Collections.unmodifiableMap(files);
+    }
+
+    /** The text of {@code report.md}. */
+    public static String markdown(GradeReport report, ReplayCommands commands, int hintSteps, Feedback feedback) {
+        String head = feedback.text().isEmpty() ? "" : MarkdownReport.fenced(feedback.text()) + "\n";
+        return head + MarkdownReport.of(report, commands, hintSteps);
     }
 
     /**
