@@ -145,7 +145,7 @@ public final class Member {
 
     /** Only a lone timer that has acted is certain to be at fault for what a wait has sent. */
     static CheckStep culpritAmong(List<Step<BroadcastProtocol>> timers) {
-        return timers.size() == 1 && !Actions.of(timers).all().isEmpty() ? CheckStep.lastCall() : CheckStep.unknown();
+        return timers.size() == 1 && !Actions.of(timers).all().isEmpty() ? CheckStep.lastCall() : CheckStep.now();
     }
 
     /** Time passes: what each timer leads to, in their order. */

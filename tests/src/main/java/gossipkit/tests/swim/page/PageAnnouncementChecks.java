@@ -113,6 +113,7 @@ public class PageAnnouncementChecks {
                         .receivers(Gossip.class));
             }
 
+            scene.sumUp();
             expect("the members that got one of 50 announcements", List.copyOf(told))
                     .isEqualTo(names(scene.peers(2, 7)));
         });
@@ -189,6 +190,7 @@ public class PageAnnouncementChecks {
                             .count();
                     int due = 3 * Active.sizeFactor(activeMembers - 1);
                     if (sends.size() < due || sends.size() - told > due) {
+                        scene.sumUp();
                         expect("the number of messages with " + Wording.of(death), sends.size())
                                 .isEqualTo(due);
                     }

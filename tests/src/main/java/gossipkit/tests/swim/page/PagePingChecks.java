@@ -56,6 +56,7 @@ public class PagePingChecks {
                 }
                 pinged.add(probe(scene).target());
                 if (pinged.size() == members - 1) {
+                    scene.sumUp();
                     expect("the members that are pinged in round " + tick / pinged.size(), names(pinged))
                             .isEqualTo(names(scene.peers(2, members)));
                     pinged.clear();
@@ -237,10 +238,10 @@ public class PagePingChecks {
 
             Pinged first = pingIn(scene.receive(scene.node2, scene.node2.pingReq(7, scene.node3)));
             Pinged second = pingIn(scene.receive(requester, requester.pingReq(seq, target)));
-            Actions answers = Actions.NONE;
-            for (Pinged ping : secondIsFaster ? List.of(second, first) : List.of(first, second)) {
-                answers = answers.and(scene.receive(ping.target(), ping.ack()));
-            }
+            Actions answers =
+                    scene.asOneStep(() -> (secondIsFaster ? Stream.of(second, first) : Stream.of(first, second))
+                            .map(ping -> scene.receive(ping.target(), ping.ack()))
+                            .reduce(Actions.NONE, Actions::and));
 
             expect("the Acks to " + scene.node2, acksTo(scene.node2, answers)).contains(scene.node3.ack(7));
             expect("the Acks to " + requester, acksTo(requester, answers)).contains(target.ack(seq));
@@ -256,10 +257,12 @@ public class PagePingChecks {
 
     /** Who is pinged in so many ticks, each once. */
     private static List<String> pingedIn(int ticks, Scene scene) {
-        return names(Stream.generate(() -> probe(scene).target())
+        List<Peer> pinged = Stream.generate(() -> probe(scene).target())
                 .limit(ticks)
                 .distinct()
-                .toList());
+                .toList();
+        scene.sumUp();
+        return names(pinged);
     }
 
     private static void expectNewSeq(Pinged ping, List<Long> earlier) {

@@ -165,7 +165,10 @@ public class PageSuspicionChecks {
                 Actions tick = scene.tick();
                 Pinged ping = pingIn(tick);
 
-                Actions early = tick.and(scene.pass(timeout.minus(MOMENT)));
+                expect("the receivers of a PingReq in the tick", tick.receivers(PingReq.class))
+                        .isEmpty();
+
+                Actions early = scene.pass(timeout.minus(MOMENT));
                 expect("the receivers of a PingReq before probeTimeout", early.receivers(PingReq.class))
                         .isEmpty();
                 List<PingReq> requests = scene.pass(MOMENT).messages(PingReq.class);
@@ -299,6 +302,7 @@ public class PageSuspicionChecks {
             }
             scene.answer(ping);
         }
+        scene.sumUp();
         return List.copyOf(asked);
     }
 }

@@ -11,11 +11,13 @@ import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.protocol.PendingTimers;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.page.CallLog.Cause;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ final class Scene {
     private record SlowAck(Duration due, Pinged ping) {}
 
     final SoloMember member;
+    final CallLog log = new CallLog();
     final Peer node2;
     final Peer node3;
     final Peer node4;
@@ -52,6 +55,8 @@ final class Scene {
     private BiConsumer<Optional<GossipMessage>, Actions> watcher = (message, actions) -> {};
     private Optional<Duration> lastTick = Optional.empty();
     private Optional<Pinged> lastProbe = Optional.empty();
+    private Cause cause = Cause.PROPERTY;
+    private boolean joinsSteps;
 
     /** A timer that stops at the TODO of a later task does nothing. */
     Scene(int task, GossipConfig config, int members, Set<Circumstance> circumstances) {
@@ -145,7 +150,7 @@ final class Scene {
     }
 
     Actions nextTick() {
-        return untilTick().and(tick());
+        return asOneStep(() -> untilTick().and(tick()));
     }
 
     /** The target answers that Ping, before the company speaks again. */
@@ -155,8 +160,10 @@ final class Scene {
 
     /** The next tick; whoever is pinged answers at once. */
     Actions answeredTick() {
-        Actions actions = nextTick();
-        return Pinged.all(actions).map(this::answer).reduce(actions, Actions::and);
+        return asOneStep(() -> {
+            Actions actions = nextTick();
+            return Pinged.all(actions).map(this::answer).reduce(actions, Actions::and);
+        });
     }
 
     /** The company speaks only in the last of these periods. */
@@ -166,9 +173,41 @@ final class Scene {
             circumstances = period == periods ? all : Set.of();
             answeredTick();
         }
+        sumUp();
+    }
+
+    /** The next assertion is about many steps as a whole, so its failure blames none of their calls. */
+    void sumUp() {
+        log.beginStep();
+    }
+
+    /** Takes several steps whose actions the property judges together, so that a failure marks the calls of all. */
+    Actions asOneStep(Supplier<Actions> steps) {
+        if (joinsSteps) {
+            return steps.get();
+        }
+        log.beginStep();
+        joinsSteps = true;
+        try {
+            return steps.get();
+        } finally {
+            joinsSteps = false;
+        }
+    }
+
+    private Actions causedBy(Cause other, Supplier<Actions> call) {
+        cause = other;
+        try {
+            return call.get();
+        } finally {
+            cause = Cause.PROPERTY;
+        }
     }
 
     private Actions step(Runnable calls) {
+        if (!joinsSteps) {
+            log.beginStep();
+        }
         ofStep.clear();
         calls.run();
         ofStep.removeIf(action -> action instanceof MembershipChange change && Company.isExtra(change.member()));
@@ -190,7 +229,7 @@ final class Scene {
 
     /** A call that the company causes. It may end at a TODO, which only that task's properties hold against it. */
     private void aside(Supplier<Actions> call) {
-        Actions actions = Actions.ifWritten(call);
+        Actions actions = causedBy(Cause.COMPANY, () -> Actions.ifWritten(call));
         Duration due = member.now().plus(member.config().probeTimeout()).minus(MOMENT);
         Pinged.all(actions).forEach(ping -> slowAcks.add(new SlowAck(due, ping)));
         actions.sends().forEach(send -> toldToCompany.addAll(send.message().updates()));
@@ -224,7 +263,7 @@ final class Scene {
 
     private void fire(PendingTimers.Timer timer) {
         member.setClock(timer.due());
-        keep(watched(member.fire(timer.name())));
+        keep(causedBy(Cause.TIMER, () -> watched(member.fire(timer.name()))));
     }
 
     private Actions callTick() {
@@ -235,13 +274,16 @@ final class Scene {
     }
 
     private Actions handle(Peer sender, GossipMessage message) {
-        Actions actions = member.receive(sender, message);
-        watcher.accept(Optional.of(message), actions);
-        return actions;
+        return watched(Optional.of(message), member.receive(sender, message));
     }
 
     private Actions watched(Actions actions) {
-        watcher.accept(Optional.empty(), actions);
+        return watched(Optional.empty(), actions);
+    }
+
+    private Actions watched(Optional<GossipMessage> message, Actions actions) {
+        log.add(cause, message, actions);
+        CheckStep.lastCall().judge(() -> watcher.accept(message, actions));
         return actions;
     }
 

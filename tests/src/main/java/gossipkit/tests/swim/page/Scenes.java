@@ -14,7 +14,7 @@ final class Scenes {
     private Scenes() {}
 
     static void playQuietly(int task, GossipConfig config, int members, Consumer<Scene> property) {
-        property.accept(new Scene(task, config, members, Set.of()));
+        play(new Scene(task, config, members, Set.of()), property);
     }
 
     /** Company takes five times the calls, so a property with many tries has it only in some. */
@@ -31,7 +31,7 @@ final class Scenes {
     static void play(int task, GossipConfig config, int members, Consumer<Scene> property) {
         Consumer<Set<Circumstance>> run = company -> {
             try {
-                property.accept(new Scene(task, config, members, company));
+                play(new Scene(task, config, members, company), property);
             } catch (AssertionError | ProtocolCrash failure) {
                 company.forEach(circumstance -> failure.addSuppressed(circumstance.asNote()));
                 throw failure;
@@ -46,6 +46,15 @@ final class Scenes {
                 run.accept(shrunk(company, run));
                 throw failure;
             }
+        }
+    }
+
+    /** An assertion is about the last step, unless it blames another one itself. */
+    private static void play(Scene scene, Consumer<Scene> property) {
+        try {
+            property.accept(scene);
+        } catch (AssertionError failure) {
+            throw scene.log.lastStep().blame(failure);
         }
     }
 

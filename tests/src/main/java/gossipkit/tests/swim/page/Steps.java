@@ -8,6 +8,7 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
@@ -91,11 +92,19 @@ final class Steps {
         Optional<MemberUpdate> held = view(scene.member).stream()
                 .filter(one -> one.id().equals(claim.id()))
                 .findFirst();
-        expect("the claim about " + claim.id() + " in the view", held).isEqualTo(claim);
+        scene.log.judgeEntry(
+                claim.id(),
+                claim.state(),
+                () -> expect("the claim about " + claim.id() + " in the view", held)
+                        .isEqualTo(claim));
     }
 
     static void expectState(Scene scene, Peer peer, MemberState state, String when) {
-        expect("the state of " + peer + " " + when, scene.member.state(peer)).isEqualTo(state);
+        scene.log.judgeEntry(
+                peer.id(),
+                state,
+                () -> expect("the state of " + peer + " " + when, scene.member.state(peer))
+                        .isEqualTo(state));
     }
 
     /** Fails unless a later period sends each claim, while all Pings are answered. */
@@ -128,10 +137,11 @@ final class Steps {
         if (!missing.isEmpty()) {
             MemberUpdate claim = missing.getFirst();
             String receiver = needsOthers.test(claim) ? " to another member than the suspect" : "";
-            throw new RuleBroken(
-                    "M4.winner-is-queued",
-                    "a tick that sends " + Wording.of(claim) + receiver,
-                    "none in " + periods + " periods");
+            throw CheckStep.now()
+                    .blame(new RuleBroken(
+                            "M4.winner-is-queued",
+                            "a tick that sends " + Wording.of(claim) + receiver,
+                            "none in " + periods + " periods"));
         }
         return unsent;
     }

@@ -49,6 +49,8 @@ public final class ChecksummedJson {
                     suspects.arrayNode().addAll(suspects.path("lines").findValues("file")));
         }
         objectsWith("omission", result).forEach(failure -> failure.remove("omission"));
+        // The stored diagram has its marks already.
+        objectsWith("firstBlamedCall", result).forEach(failure -> failure.remove("firstBlamedCall"));
     }
 
     private static List<ObjectNode> objectsWith(String key, JsonNode result) {

@@ -95,21 +95,21 @@ public record Diagram(
      * @param about the member whose story it tells, or none if it tells all
      */
     public static Optional<Diagram> of(Story story, Optional<String> about) {
-        return of(story, about, List.of(), List.of(), 0);
+        return of(story, about, List.of(), List.of(), List.of());
     }
 
     /**
      * The diagram of a run, with what the subject printed and with its recorded calls.
      *
-     * @param firstBlamedCall the calls from this ordinal on are marked as breaking the rule; 0 marks none
+     * @param blamedCalls the ordinals of the calls to mark
      */
     public static Optional<Diagram> of(
             Story story,
             Optional<String> about,
             List<CallOutput> prints,
             List<RecordedCall> calls,
-            int firstBlamedCall) {
-        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about, /* breaksGuarantee= */ false);
+            List<Integer> blamedCalls) {
+        return new DiagramReader(story, prints, calls, blamedCalls).read(about, /* breaksGuarantee= */ false);
     }
 
     /** The diagram of a run that breaks a guarantee. Of a long run it keeps the turning points, not just the end. */
@@ -118,8 +118,8 @@ public record Diagram(
             Optional<String> about,
             List<CallOutput> prints,
             List<RecordedCall> calls,
-            int firstBlamedCall) {
-        return new DiagramReader(story, prints, calls, firstBlamedCall).read(about, /* breaksGuarantee= */ true);
+            List<Integer> blamedCalls) {
+        return new DiagramReader(story, prints, calls, blamedCalls).read(about, /* breaksGuarantee= */ true);
     }
 
     static String legible(String text) {

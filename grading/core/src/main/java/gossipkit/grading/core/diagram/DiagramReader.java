@@ -25,13 +25,13 @@ final class DiagramReader {
     private final Story story;
     private final List<CallOutput> prints;
     private final List<RecordedCall> calls;
-    private final int firstBlamedCall;
+    private final List<Integer> blamedCalls;
 
-    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls, int firstBlamedCall) {
+    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls, List<Integer> blamedCalls) {
         this.story = story;
         this.prints = prints;
         this.calls = calls;
-        this.firstBlamedCall = firstBlamedCall;
+        this.blamedCalls = blamedCalls;
     }
 
     Optional<Diagram> read(Optional<String> about, boolean breaksGuarantee) {
@@ -119,8 +119,7 @@ final class DiagramReader {
                 columns(row.down(), members),
                 shortened.apply(row.text(members)),
                 row.lastCall(),
-                row.begins()
-                        .map(call -> DiagramCall.of(call, firstBlamedCall > 0 && call.ordinal() >= firstBlamedCall)));
+                row.begins().map(call -> DiagramCall.of(call, blamedCalls.contains(call.ordinal()))));
     }
 
     private static DiagramArrow arrow(Arrow arrow, List<String> members) {

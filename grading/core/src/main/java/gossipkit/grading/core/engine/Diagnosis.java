@@ -13,6 +13,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.Needs;
 import gossipkit.tests.RuleAssertionError;
@@ -90,7 +91,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         Diagnosis found = thrown instanceof RuleAssertionError named
                 ? ofAssertion(named.getCause(), check, Optional.of(named.clause()))
                 : ofAssertion(thrown, check, check.assertedClause());
-        return new Diagnosis(found.outcome(), found.failure().needing(Needs.of(thrown)), found.kind(), found.fault());
+        Failure failure = found.failure().needing(Needs.of(thrown)).blaming(CheckStep.blamedBy(thrown));
+        return new Diagnosis(found.outcome(), failure, found.kind(), found.fault());
     }
 
     private static Diagnosis ofAssertion(Throwable thrown, CheckInfo check, Optional<String> blamed) {
@@ -114,8 +116,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     private static Diagnosis ofRule(RuleBroken broken) {
         ValueMismatch texts = ValueMismatch.of(Legible.value(broken.expected()), Legible.value(broken.found()))
                 .within(CHARS_MAX, CHARS_MAX);
-        Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about())
-                .blaming(broken.firstBlamedCall());
+        Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
 
         return broken.isSymptom()
                 ? of(Outcome.FAILED, failure.asSymptom(), broken.clause() + " symptom")

@@ -84,14 +84,14 @@ public record CheckReport(
 
     private static Optional<Diagram> diagram(Story run, CheckResult result) {
         Optional<String> about = result.failure().flatMap(Failure::about);
-        int firstBlamedCall = result.failure().map(Failure::firstBlamedCall).orElse(0);
+        List<Integer> blamedCalls = result.failure().map(Failure::blamedCalls).orElse(List.of());
         if (!result.check().isGuarantee() || result.outcome() != Outcome.FAILED) {
-            return Diagram.of(run, about, result.prints(), result.calls(), firstBlamedCall);
+            return Diagram.of(run, about, result.prints(), result.calls(), blamedCalls);
         }
         List<String> states = result.run().orElseThrow() instanceof TracedRun traced
                 ? traced.words().states()
                 : List.of();
-        return Diagram.ofBrokenGuarantee(run, about, result.prints(), result.calls(), firstBlamedCall)
+        return Diagram.ofBrokenGuarantee(run, about, result.prints(), result.calls(), blamedCalls)
                 .map(diagram -> diagram.with(BeliefChart.of(run, result.calls(), about, states)));
     }
 

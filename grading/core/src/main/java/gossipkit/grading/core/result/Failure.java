@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  * @param statement the source of the statement at which a visible test of an imported lab has failed
  * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
  * @param arguments the counterexample of a property, as in {@code fanout = 1, members = 3}
- * @param firstBlamedCall the ordinal of the first call of the step that broke the rule; 0 if the check does not know it
+ * @param blamedCalls the ordinals of the calls that are at fault; empty if the check blames none
  */
 public record Failure(
         Optional<String> rule,
@@ -49,7 +49,7 @@ public record Failure(
         Optional<String> statement,
         Optional<Display> display,
         Optional<String> arguments,
-        int firstBlamedCall) {
+        List<Integer> blamedCalls) {
 
     /** What was found: in short, and in lines that keep their white space. */
     public record Display(String summary, String lines) {
@@ -129,7 +129,7 @@ public record Failure(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0);
+                List.of());
     }
 
     /** That clause is broken, or that rule. */
@@ -205,9 +205,9 @@ public record Failure(
         return with(copy -> copy.arguments = Optional.of(sample));
     }
 
-    /** This, caused by the calls from that ordinal on. */
-    public Failure blaming(int firstCall) {
-        return with(copy -> copy.firstBlamedCall = firstCall);
+    /** This, caused by the calls with those ordinals. */
+    public Failure blaming(List<Integer> ordinals) {
+        return with(copy -> copy.blamedCalls = ordinals);
     }
 
     private Failure with(Consumer<Copy> change) {
@@ -231,7 +231,7 @@ public record Failure(
                 copy.statement,
                 copy.display,
                 copy.arguments,
-                copy.firstBlamedCall);
+                copy.blamedCalls);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -249,6 +249,6 @@ public record Failure(
         private Optional<String> statement = statement();
         private Optional<Display> display = display();
         private Optional<String> arguments = arguments();
-        private int firstBlamedCall = firstBlamedCall();
+        private List<Integer> blamedCalls = blamedCalls();
     }
 }

@@ -115,8 +115,8 @@ class RecordedCallsTest {
         fires(0, "a");
         fires(1, "a");
         fires(2, "a");
-        Diagram blamed =
-                Diagram.of(story(), Optional.empty(), List.of(), calls, 2).orElseThrow();
+        Diagram blamed = Diagram.of(story(), Optional.empty(), List.of(), calls, List.of(2, 3))
+                .orElseThrow();
 
         assertThat(new Drawing(blamed).steps()).map(Step::breaksRule).containsExactly(false, true, true);
         assertThat(new Drawing(diagram()).marksStep()).isFalse();
@@ -156,7 +156,8 @@ class RecordedCallsTest {
     }
 
     private Diagram diagram() {
-        return Diagram.of(story(), Optional.empty(), List.of(), calls, 0).orElseThrow();
+        return Diagram.of(story(), Optional.empty(), List.of(), calls, List.of())
+                .orElseThrow();
     }
 
     private BeliefChart chart() {
