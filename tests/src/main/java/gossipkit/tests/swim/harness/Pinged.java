@@ -1,10 +1,9 @@
 package gossipkit.tests.swim.harness;
 
-import static gossipkit.tests.swim.harness.Demands.demand;
-
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +23,13 @@ public record Pinged(Peer target, long seq) {
      */
     public static Pinged in(Actions actions, String rule) {
         List<Send> pings = actions.sends(Ping.class);
-        demand(
-                rule,
-                pings.size() == 1,
-                "one Ping from the last call",
-                pings.isEmpty() ? "no Ping" : Wording.ofAll(pings));
+        if (pings.size() != 1) {
+            String found = pings.isEmpty() ? "no Ping" : Wording.ofAll(pings);
+            throw CheckStep.lastCall().blame(new RuleBroken(rule, "one Ping from the last call", found));
+        }
         Optional<Peer> target = Peer.at(pings.get(0).to());
         if (target.isEmpty()) {
-            throw new RuleBroken(rule, "a Ping to one of the members", actions.toString());
+            throw CheckStep.lastCall().blame(new RuleBroken(rule, "a Ping to one of the members", actions.toString()));
         }
         return new Pinged(target.get(), ((Ping) pings.get(0).message()).seq());
     }

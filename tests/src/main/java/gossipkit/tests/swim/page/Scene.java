@@ -17,7 +17,7 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.page.CallLog.Cause;
+import gossipkit.tests.swim.page.SceneLog.Cause;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class Scene {
     private record SlowAck(Duration due, Pinged ping) {}
 
     final SoloMember member;
-    final CallLog log = new CallLog();
+    final SceneLog log = new SceneLog();
     final Peer node2;
     final Peer node3;
     final Peer node4;
@@ -162,7 +162,8 @@ final class Scene {
     Actions answeredTick() {
         return asOneStep(() -> {
             Actions actions = nextTick();
-            return Pinged.all(actions).map(this::answer).reduce(actions, Actions::and);
+            return causedBy(
+                    Cause.ROUTINE, () -> Pinged.all(actions).map(this::answer).reduce(actions, Actions::and));
         });
     }
 
@@ -196,11 +197,12 @@ final class Scene {
     }
 
     private Actions causedBy(Cause other, Supplier<Actions> call) {
+        Cause outer = cause;
         cause = other;
         try {
             return call.get();
         } finally {
-            cause = Cause.PROPERTY;
+            cause = outer;
         }
     }
 
@@ -263,7 +265,7 @@ final class Scene {
 
     private void fire(PendingTimers.Timer timer) {
         member.setClock(timer.due());
-        keep(causedBy(Cause.TIMER, () -> watched(member.fire(timer.name()))));
+        keep(causedBy(Cause.ROUTINE, () -> watched(member.fire(timer.name()))));
     }
 
     private Actions callTick() {

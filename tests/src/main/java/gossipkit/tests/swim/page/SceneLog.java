@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The calls of a {@link Scene}. It tells which of them a failed assertion is about, so that a report can mark them. */
-final class CallLog {
+final class SceneLog {
 
     private final List<Call> calls = new ArrayList<>();
     private int firstOfStep;
@@ -19,7 +19,8 @@ final class CallLog {
     /** Who has caused a call. */
     enum Cause {
         PROPERTY,
-        TIMER,
+        /** A timer, or the Ack that completes a period. */
+        ROUTINE,
         COMPANY
     }
 
@@ -54,15 +55,11 @@ final class CallLog {
         firstOfStep = calls.size();
     }
 
-    /** The call that the property has asked for, and those that have added to its result. An idle wait has none. */
+    /** The calls that the property has asked for, and those that have added to its result. An idle wait has none. */
     CheckStep lastStep() {
         List<Call> step = calls.subList(firstOfStep, calls.size());
-        Call asked = step.stream()
-                .filter(call -> call.cause() == Cause.PROPERTY)
-                .findFirst()
-                .orElse(null);
         return CheckStep.of(step.stream()
-                .filter(call -> call == asked || call.isSeen())
+                .filter(call -> call.cause() == Cause.PROPERTY || call.isSeen())
                 .map(Call::step)
                 .toList());
     }
