@@ -16,9 +16,14 @@ final class Node {
 
     Node(int number, SplittableRandom wire) {
         this.number = number;
-        this.name = "node" + number;
+        this.name = nameOf(number);
         this.address = addressOf(number);
         this.wire = wire;
+    }
+
+    /** The name of the member with that number, in every cluster. */
+    static String nameOf(int number) {
+        return "node" + number;
     }
 
     /** Where the member with that number receives messages, in every cluster. */

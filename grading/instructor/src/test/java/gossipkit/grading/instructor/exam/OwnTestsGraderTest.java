@@ -33,8 +33,14 @@ class OwnTestsGraderTest {
 
     private static final Path GUIDE = Checkout.path("exercise/swim/TESTS.md");
     private static final String[] KILLED_IN_GUIDE = {
-        "no-incarnation-bump", "every-message-bumps", "refutation-ignores-the-claim", "refutes-suspicion-but-not-death"
+        "no-incarnation-bump",
+        "believes-its-own-death",
+        "every-message-bumps",
+        "refutation-ignores-the-claim",
+        "refutes-suspicion-but-not-death",
+        "self-is-an-object"
     };
+    private static final String KILLED_BY_FIRST_TEST = "no-suspect-state";
     private static final String SURVIVOR = "gossip-repeats-the-suspicion";
 
     private static final String METHODS = """
@@ -72,11 +78,12 @@ class OwnTestsGraderTest {
     @BeforeAll
     static void grade(@TempDir Path folder) throws IOException, Ungradable {
         guide = Files.readString(GUIDE);
-        String example = guide.substring(guide.indexOf("```java\n") + 8, guide.indexOf("```\n\n## 2"));
-        Files.writeString(folder.resolve("GossipProtocolTest.java"), example);
+        Files.writeString(folder.resolve("GossipProtocolTest.java"), Specimens.exampleIn(GUIDE));
+        Files.writeString(
+                folder.resolve("SilenceTest.java"), Specimens.exampleIn(Checkout.path("exercise/docs/TESTS.md")));
         Files.writeString(folder.resolve("ATest.java"), Specimens.aTest(METHODS));
         List<KnownMutant> mutants = new ArrayList<>(Specimens.mutants(KILLED_IN_GUIDE));
-        mutants.addAll(Specimens.mutants(SURVIVOR));
+        mutants.addAll(Specimens.mutants(KILLED_BY_FIRST_TEST, SURVIVOR));
         try (IsolatedTests isolated = IsolatedTests.start()) {
             report = new OwnTestsGrader(Specimens.KIT, Swim.LAB, mutants)
                     .grade(OwnTests.find(folder.toString(), Optional.empty()), 1, isolated, Progress.NONE);
@@ -104,7 +111,15 @@ class OwnTestsGraderTest {
                 .allSatisfy(test -> assertThat(test.fault()).isEmpty())
                 .allSatisfy(
                         test -> assertThat(guide).contains("  " + test.kills().size() + "  " + test.name() + "\n"));
-        assertThat(guide).contains(KILLED_IN_GUIDE);
+        assertThat(guide).contains(KILLED_IN_GUIDE).contains("Only `aRumourOfOnesDeathIsRefuted` kills");
+    }
+
+    @Test
+    void aTestOnALoneMemberIsGradedAndKills() {
+        OwnTestResult first = test("SilenceTest.aSilentMemberBecomesSuspect");
+
+        assertThat(first.fault()).isEmpty();
+        assertThat(first.kills()).containsExactly(KILLED_BY_FIRST_TEST);
     }
 
     @Test
@@ -116,9 +131,8 @@ class OwnTestsGraderTest {
                 .doesNotContain(SURVIVOR);
         assertThat(test("ATest.refutesAgain").kills())
                 .isEqualTo(test("ATest.refutes").kills());
-        // Many checks kill three of the mutants, three kill the fourth, and a single one the survivor: 1 + 1 + 1 + 2 of
-        // 8.
-        assertThat(report.score().toString()).isEqualTo("62.5");
+        // Five killed mutants have one share, two have two, and the survivor has three: 9 of 12.
+        assertThat(report.score().toString()).isEqualTo("75.0");
     }
 
     @Test

@@ -32,7 +32,12 @@ final class Specimens {
 
     /** The test that the instructions of that lab end with. */
     static String exampleOf(Lab lab) {
-        String page = TextFile.read(KIT.instructions(lab).resolve("README.md"));
+        return exampleIn(KIT.instructions(lab).resolve("README.md"));
+    }
+
+    /** The last block of Java in that page. */
+    static String exampleIn(Path file) {
+        String page = TextFile.read(file);
         int start = page.lastIndexOf("```java\n") + "```java\n".length();
         return page.substring(start, page.indexOf("```", start));
     }
