@@ -13,6 +13,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -23,6 +24,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,11 @@ class SwimVerdictTest {
             "Membership",
             "if (others.get(suspicion.id()) == suspicion) {\n            merge(suspicion.as(",
             "if (others.get(suspicion.id()) != null) {\n            merge(others.get(suspicion.id()).as(");
+    private static final Slip REPORTS_EACH_CLAIM = new Slip(
+            "reports each claim",
+            "Membership",
+            "!claim.supersedes(held.claim())) {",
+            "!claim.supersedes(held.claim())) { queue.add(claim); report(null, claim, out);");
     private static final Slip NO_GOSSIP =
             new Slip("sends no Gossip in ticks", "GossipProtocol", "dissemination.spread(out);", "");
     private static final Slip ONE_GOSSIP_TOO_MANY =
@@ -162,13 +170,7 @@ class SwimVerdictTest {
                                 "return order.isEmpty();",
                                 "return next >= order.size();"),
                         "every-crash-is-noticed"),
-                arguments(
-                        new Slip(
-                                "reports each claim",
-                                "Membership",
-                                "!claim.supersedes(held.claim())) {",
-                                "!claim.supersedes(held.claim())) { queue.add(claim); report(null, claim, out);"),
-                        "the-cluster-falls-quiet"),
+                arguments(REPORTS_EACH_CLAIM, "the-cluster-falls-quiet"),
                 arguments(
                         new Slip("retires no update", "BroadcastQueue", "entry.sends++;", ""),
                         "the-cluster-falls-quiet-with-metadata-propagation"));
@@ -180,6 +182,36 @@ class SwimVerdictTest {
         assertThat(run(slip, ("guarantee." + guarantee)::equals))
                 .singleElement()
                 .matches(CheckReport::breaksGuarantee);
+    }
+
+    static Stream<Arguments> wrongEntries() {
+
+        return Stream.of(
+                arguments(
+                        REPORTS_EACH_CLAIM,
+                        "the-cluster-falls-quiet",
+                        "at \\d+ ms, node\\d (?:stored|reported) (node\\d)"),
+                arguments(
+                        new Slip("tells a joiner only of the two", "Dissemination", "belief.mayBePassedOn() || ", ""),
+                        "a-restarted-member-comes-back",
+                        "node4 does not know (node\\d)"));
+    }
+
+    /** A report charts what all members believe of the member that the failure is about. */
+    @ParameterizedTest
+    @MethodSource("wrongEntries")
+    void aBrokenGuaranteeIsAboutTheMemberWhoseEntryIsWrong(Slip slip, String guarantee, String words)
+            throws Ungradable {
+        Failure failure = run(slip, ("guarantee." + guarantee)::equals)
+                .getFirst()
+                .message()
+                .orElseThrow()
+                .failure();
+
+        Matcher wrong = Pattern.compile(words).matcher(failure.found());
+
+        assertThat(wrong.find()).as(failure.found()).isTrue();
+        assertThat(failure.about()).contains(wrong.group(1));
     }
 
     @ParameterizedTest

@@ -6,12 +6,14 @@ import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Scenario.Harm;
+import gossipkit.tests.swim.harness.WatchedCluster.ViewChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The faults that each SWIM {@link Scenario} injects, and the state that the cluster must reach after each. */
 final class ScenarioScripts {
@@ -256,17 +258,19 @@ final class ScenarioScripts {
     void restart(int contactNode) {
         watched.restart(last);
         cluster.act(simulation -> simulation.join(last, contactNode));
-        Supplier<Optional<String>> anyMissing = () -> watched.running().stream()
-                .flatMap(other -> missingEntry(other, last).or(() -> missingEntry(last, other)).stream())
+        Supplier<Optional<Opinion>> anyMissing = () -> watched.running().stream()
+                .filter(other -> other != last)
+                .flatMap(other -> Stream.of(opinion(other, last), opinion(last, other)))
+                .filter(opinion -> !opinion.isActive())
                 .findFirst();
         watched.await(RETURN_SECONDS, () -> anyMissing.get().isEmpty());
-        demand(
-                Harm.EXCLUSION,
-                last,
-                anyMissing
-                        .get()
-                        .map(belief ->
-                                id(last) + " restarted and joined again " + RETURN_SECONDS + " s ago, but " + belief));
+        anyMissing
+                .get()
+                .ifPresent(missing -> watched.recordOrThrow(
+                        Harm.EXCLUSION,
+                        id(missing.about()),
+                        id(last) + " restarted and joined again " + RETURN_SECONDS + " s ago, but "
+                                + belief(missing.viewer(), missing.about())));
         watched.running().forEach(node -> watched.demandApplicationsKnow(Harm.EXCLUSION, node));
     }
 
@@ -290,15 +294,19 @@ final class ScenarioScripts {
     }
 
     private void demandQuiet(long messagesMax) {
-        long changes = watched.changes();
+        Optional<ViewChange> lastChange = watched.lastChange();
         long messages = watched.messages();
         cluster.runForSeconds(QUIET_SECONDS);
         long sent = watched.messages() - messages;
         int members = watched.running().size();
         String when = "nothing had happened for " + LONG_SECONDS + " s, but the " + members + " members still ";
-        if (watched.changes() > changes) {
+        if (!watched.lastChange().equals(lastChange)) {
+            ViewChange change = watched.lastChange().orElseThrow();
             watched.recordOrThrow(
-                    Harm.NOISE, id(watched.running().get(0)), when + "changed their views, or reported changes");
+                    Harm.NOISE,
+                    change.about(),
+                    when + "changed their views, or reported changes: at " + change.atMillis() + " ms, "
+                            + change.words());
         } else if (sent > messagesMax) {
             watched.recordOrThrow(
                     Harm.NOISE,
@@ -328,11 +336,9 @@ final class ScenarioScripts {
                 .allMatch(viewer -> watched.belief(viewer, node).equals(Optional.of(MemberState.ALIVE)));
     }
 
-    /** What the viewer believes of another member, unless that is ALIVE or SUSPECT. */
-    private Optional<String> missingEntry(int viewer, int node) {
-        return viewer == node || watched.belief(viewer, node).filter(Active::is).isPresent()
-                ? Optional.empty()
-                : Optional.of(belief(viewer, node));
+    private Opinion opinion(int viewer, int about) {
+        return new Opinion(
+                viewer, about, watched.belief(viewer, about).filter(Active::is).isPresent());
     }
 
     private String belief(int viewer, int node) {

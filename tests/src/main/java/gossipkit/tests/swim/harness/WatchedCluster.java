@@ -43,8 +43,11 @@ final class WatchedCluster {
     private final List<MemberId> suspicions = new ArrayList<>();
     private String circumstances = "no message was lost";
     private long messages;
-    private long changes;
+    private Optional<ViewChange> lastChange = Optional.empty();
     private long ticks;
+
+    /** A reported change, or a change in the entry of an ALIVE or SUSPECT member. */
+    record ViewChange(long atMillis, MemberId about, String words) {}
 
     /** @param judged the harm that ends the run with a {@link GuaranteeBroken}; the others are only noted */
     WatchedCluster(SimulationSettings settings, Harm judged) {
@@ -66,7 +69,10 @@ final class WatchedCluster {
 
         Actions actions = new Actions(step.actions());
         for (MembershipChange change : actions.changes()) {
-            changes++;
+            // Until task 8 drops old claims, members that have forgotten a dead one keep hearing of it from each other.
+            if (change.oldState().isPresent() || Active.is(change.newState())) {
+                noteChange(step, change.member(), "reported " + change.member() + " as " + change.newState());
+            }
             reported.computeIfAbsent(step.member(), any -> new TreeMap<>()).put(change.member(), change.newState());
             if (change.oldState().filter(Active::is).isPresent() && !Active.is(change.newState())) {
                 watchRemoval(step, change.member(), Optional.of(change.newState()));
@@ -85,13 +91,20 @@ final class WatchedCluster {
         if (!Active.is(before.state()) || after.equals(Optional.of(before))) {
             return;
         }
-        changes++;
+        noteChange(
+                step,
+                before.id(),
+                after.map(claim -> "stored " + Wording.of(claim)).orElse("dropped " + before.id()));
         Optional<MemberState> state = after.map(MemberUpdate::state);
         if (state.filter(Active::is).isEmpty()) {
             watchRemoval(step, before.id(), state);
         } else if (state.get() == MemberState.SUSPECT && !step.isMessage()) {
             suspicions.add(before.id());
         }
+    }
+
+    private void noteChange(SwimStep step, MemberId about, String action) {
+        lastChange = Optional.of(new ViewChange(step.atMillis(), about, step.member() + " " + action));
     }
 
     /** What a member believes after it has left is unspecified. */
@@ -217,8 +230,7 @@ final class WatchedCluster {
         return messages;
     }
 
-    /** How often a change was reported, or a belief about an ALIVE or SUSPECT member changed. */
-    long changes() {
-        return changes;
+    Optional<ViewChange> lastChange() {
+        return lastChange;
     }
 }

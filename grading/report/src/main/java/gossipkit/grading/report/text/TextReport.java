@@ -80,7 +80,8 @@ public final class TextReport {
             line("");
             text.append(new ItemTable(paint).lines(report.items()));
             Optional<FailureGroup> first = report.diagnosis().firstFailure();
-            boolean guaranteesFirst = report.diagnosis().leadingGuarantee().isPresent()
+            // A task's failure that can explain a broken guarantee has the shorter run.
+            boolean guaranteesFirst = report.diagnosis().leadingGuarantee().isPresent() && first.isEmpty()
                     || report.unmetGuarantees().isEmpty();
             if (guaranteesFirst) {
                 guarantees(report);
