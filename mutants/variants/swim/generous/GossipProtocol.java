@@ -53,8 +53,8 @@ import java.util.random.RandomGenerator;
  *       not.
  *   <li>An errand for another member is given up just before two periods are over (P8).
  *   <li>After {@code leave} it merges, runs suspicions and answers everybody, but relays nothing, and forwards no Ack.
- *   <li>Each call that is not about a timer without a purpose schedules one to three timers that do nothing, the first
- *       of them without delay. Timer names look random.
+ *   <li>Each call schedules one to three timers that do nothing, the first of them without delay. Only these timers
+ *       themselves, and ticks after {@code leave}, schedule none. Timer names look random.
  *   <li>Nothing is hashed: members are a copied list, sorted by id, with binary search ({@link Roster}).
  *   <li>All lists that are returned are new and unmodifiable.
  * </ul>
@@ -146,19 +146,20 @@ public final class GossipProtocol implements MembershipProtocol {
 
     @Override
     public List<GossipAction> tick() {
-        Turn turn = new Turn();
-        if (!hasLeft()) {
-            Instant now = clock.instant();
-            pings.giveUpErrands(now);
-            forgetTheLongGone(now);
-            for (Probe probe : pings.due(now)) {
-                endPeriod(turn, probe);
-            }
-            ring.next().flatMap(roster::find).ifPresent(target -> {
-                probe(turn, target.member(), now);
-                spreadNews(turn);
-            });
+        if (hasLeft()) {
+            return List.of();
         }
+        Turn turn = new Turn();
+        Instant now = clock.instant();
+        pings.giveUpErrands(now);
+        forgetTheLongGone(now);
+        for (Probe probe : pings.due(now)) {
+            endPeriod(turn, probe);
+        }
+        ring.next().flatMap(roster::find).ifPresent(target -> {
+            probe(turn, target.member(), now);
+            spreadNews(turn);
+        });
         return finish(turn);
     }
 

@@ -12,6 +12,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
+import gossipkit.tests.swim.harness.CrashBlame;
 import gossipkit.tests.swim.harness.Input;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
@@ -113,8 +114,12 @@ public class ProbeCycleChecks {
     @Property(tries = 15)
     @Check(rules = "D1")
     void sameInputsGiveSameActions(@ForAll("inputs") List<Input> script) {
-        SoloMember one = SoloMember.start(PATIENT).forTask(TASK);
-        SoloMember other = SoloMember.start(PATIENT).forTask(TASK);
+        CrashBlame.play(TASK, blame -> demandSameActions(script, blame));
+    }
+
+    private static void demandSameActions(List<Input> script, CrashBlame blame) {
+        SoloMember one = SoloMember.start(PATIENT).forTask(TASK).with(blame);
+        SoloMember other = SoloMember.start(PATIENT).forTask(TASK).with(blame);
         demandSame("the Sync", one.learns(Peer.numbers(2, 5)), other.learns(Peer.numbers(2, 5)));
         Actions firstTick = one.tick();
         demandEqual("P1.one-ping-per-tick", "Pings in the first tick:", 1, firstTick.count(Ping.class));

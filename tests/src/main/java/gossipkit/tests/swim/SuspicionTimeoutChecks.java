@@ -12,6 +12,7 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Cluster;
+import gossipkit.tests.swim.harness.CrashBlame;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
@@ -44,12 +45,12 @@ public class SuspicionTimeoutChecks {
     void silenceMakesASuspect(@ForAll @IntRange(min = 2, max = 9) int other) {
         List<Peer> others = Peer.numbers(other, other + 1);
         Scene.demandExplained(
-                () -> demandSuspicion(others),
+                () -> CrashBlame.play(TASK, blame -> demandSuspicion(others, blame)),
                 () -> Scene.judging(TASK, "P5", "T1", "T2").learns(others).ticks(2));
     }
 
-    private static void demandSuspicion(List<Peer> others) {
-        SoloMember member = SoloMember.start().among(others);
+    private static void demandSuspicion(List<Peer> others, CrashBlame blame) {
+        SoloMember member = SoloMember.start().with(blame).among(others);
         Peer silent = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
         int periods = 0;
         do {

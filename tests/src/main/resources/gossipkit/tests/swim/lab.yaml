@@ -1795,7 +1795,7 @@ page:
           come.
     guarantee.no-running-member-is-declared-dead:
       says: No running member is declared dead. Put a suspicion into each Ping and Ack to the suspect, relayed ones too,
-        so that it can refute. The timer of an earlier suspicion must not end a later one
+        so that it can refute. The timer of a refuted suspicion must not end a later one
       hints:
         - Why was that member taken for dead? If it was a suspect, how long did it have to refute, and who heard that?
         - Follow the suspicion to the suspect (task 7), and its refutation to all others (task 6). What does the old
@@ -1847,9 +1847,9 @@ page:
     bootstrap.the-winning-claim-is-stored:
       says: To merge a claim, store it if it supersedes what you believe, or if the member is unknown
       hints:
-        - Which of the two claims wins, and does your view have all fields of that one?
-        - Check the direction of the comparison, and that you store state, incarnation, address and metadata of the
-          winner.
+        - Which claim wins, and does allMembers() show all fields of that one?
+        - Only supersedes decides, whatever the message and the earlier state are. Store the state, incarnation, address
+          and metadata of the winner.
         - If there is no entry, or claim.supersedes(entry.toUpdate()), build a new Member from the claim. Otherwise
           change nothing.
     bootstrap.every-message-is-merged:
@@ -1870,6 +1870,12 @@ page:
         - What does your merge report when a DEAD or LEFT member is ALIVE again?
         - That member is still in your view, so the report has an oldState.
         - "Treat it like any other change: store the claim, and report the old state and the new one."
+    bootstrap.a-claim-is-merged-from-each-state:
+      says: To merge a claim, store it if it supersedes what you believe, or if the member is unknown
+      hints:
+        - Does your merge treat this kind of message, or this earlier state, in a special way?
+        - Only supersedes decides which claim wins. A Sync has no more weight than a Gossip.
+        - Pass each claim of each message to one method, which compares, stores and reports.
     bootstrap.the-queries-read-the-view:
       says: The queries read the view
       hints:
@@ -1897,6 +1903,12 @@ page:
         - Does a member that was DEAD get its turn again, at the address that it has now?
         - Look for a list or an address that you keep beside the view, and do not renew.
         - Take each new round from the view, and read the target's address from the view when you ping it.
+    probe_cycle.a-member-is-pinged-from-each-state:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - This claim has changed a member. Does your round notice that, whatever the member was before?
+        - Look for a list of targets that only some messages, or only some changes of state, renew.
+        - Take each new round from the view, and skip a member that is not active when its turn comes.
     probe_cycle.a-lone-member-pings-nobody:
       says: Each tick pings the next active other member in turn
       hints:
@@ -1915,6 +1927,20 @@ page:
         - Does every Ping get one Ack, also a repeated one, and one from a member that is unknown or not ALIVE?
         - The Ack has the seq of the Ping, and your own id as from. It does not depend on your view of the sender.
         - For a Ping, always add new Send(from, new Ack(ping.seq(), selfId, claims)).
+    ping_ack.a-relayed-ping-has-a-new-seq:
+      says: For each PingReq, pings an active target with a new seq
+      hints:
+        - Where does the seq of your relayed Ping come from?
+        - The requester's seq may be one that you have used too. Then you could not tell which Ping an Ack answers.
+        - Take the seq of every Ping, your own or relayed, from the same counter.
+    ping_ack.a-relay-forwards-the-ack:
+      says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
+        the target as from
+      hints:
+        - Do you ping the target, wait for its Ack, and only then answer the member that asked?
+        - Your own Ping has a seq of yours. The forwarded Ack has the seq of the PingReq, and the target's id as from.
+        - Store the requester's address and seq under your new seq. When the Ack with your seq comes, send Ack(theirSeq,
+          target).
     ping_ack.an-ack-goes-where-the-request-came-from:
       says: Answer to the address that a message came from
       hints:
@@ -1928,26 +1954,18 @@ page:
         - Does this call merge the claims, return their reports, and send its usual answer too?
         - Look for a branch that returns before the merge, or that returns a new list without the reports of the merge.
         - Begin handleMessage with one list of actions and the merge. Let each branch add to that list, and return it.
-    ping_ack.a-relay-forwards-the-ack:
-      says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
-        the target as from
+    ping_ack.a-ping-is-merged-from-each-state:
+      says: First merges the claims of every message
       hints:
-        - Do you ping the target, wait for its Ack, and only then answer the member that asked?
-        - Your own Ping has a seq of yours. The forwarded Ack has the seq of the PingReq, and the target's id as from.
-        - Store the requester's address and seq under your new seq. When the Ack with your seq comes, send Ack(theirSeq,
-          target).
+        - Do the claims of a Ping or a PingReq take the same path as those of a Gossip?
+        - Look for a branch that merges only some claims, or that drops the reports.
+        - Begin handleMessage with one list of actions and the merge. Let each branch add to that list, and return it.
     ping_ack.a-relay-merges-before-it-pings:
       says: First merges the claims of every message
       hints:
         - The PingReq brings a claim about its target. Does your class know that claim when it looks the target up?
         - That claim can make the target known or active, and can change its address.
         - Merge all claims of the message. Only then read the target from the view.
-    ping_ack.a-relayed-ping-has-a-new-seq:
-      says: For each PingReq, pings an active target with a new seq
-      hints:
-        - Where does the seq of your relayed Ping come from?
-        - The requester's seq may be one that you have used too. Then you could not tell which Ping an Ack answers.
-        - Take the seq of every Ping, your own or relayed, from the same counter.
     ping_ack.a-relay-serves-each-request:
       says: For each PingReq, pings an active target with a new seq, and forwards its Ack with the requester's seq and
         the target as from
@@ -1955,11 +1973,18 @@ page:
         - Can a second PingReq overwrite what you have stored for the first?
         - Two open requests can have the same requester, the same target or the same seq.
         - Give each relayed Ping a new seq from your own counter, and use that seq as the key.
+    suspicion_timeout.an-ack-is-merged-from-each-state:
+      says: First merges the claims of every message
+      hints:
+        - Do the claims of an Ack take the same path as those of a Gossip?
+        - An Ack may end a probe or not. Its claims count in both cases, and so do their reports.
+        - Begin handleMessage with one list of actions and the merge. Let each branch add to that list, and return it.
     suspicion_timeout.a-silent-member-is-suspected-on-time:
       says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
       hints:
         - When does your class suspect the target, and what does it store and report then?
-        - The wait is config.probeInterval(), not probeTimeout. The suspicion keeps the target's incarnation.
+        - The wait is config.probeInterval(), not probeTimeout. The suspicion keeps the target's incarnation, address and
+          metadata.
         - Set a timer of probeInterval with each Ping. If the probe is still open then, merge a SUSPECT claim at the
           same incarnation.
     suspicion_timeout.each-silent-member-is-suspected:
@@ -1995,6 +2020,12 @@ page:
         - The missing Ack says nothing about a newer claim, and a member that is SUSPECT, DEAD or LEFT needs no
           suspicion.
         - Store the target's claim with the probe. Suspect only if the view still has that claim, and it is ALIVE.
+    suspicion_timeout.a-silent-member-is-suspected-from-each-state:
+      says: Makes the target SUSPECT if no Ack with its seq has come from it probeInterval after the Ping
+      hints:
+        - This member is ALIVE again, and does not answer. Why does it not become SUSPECT at its new incarnation?
+        - Look for something that you still remember of its earlier state, such as a set of suspects.
+        - Store the target's claim with each probe. If the view still has that claim at the end, merge it as SUSPECT.
     indirect_probe.ping-reqs-go-out-at-the-timeout:
       says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
       hints:
@@ -2010,6 +2041,18 @@ page:
         - A relay is ALIVE, not SUSPECT, and neither you nor the target. If there are fewer than indirectProbes, ask
           them all.
         - List the candidates, shuffle the list, and ask the first config.indirectProbes() of them.
+    indirect_probe.relays-are-asked-from-each-state:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - Whom do you ask in this probe, and what do you believe of the target and of the others?
+        - A target that is SUSPECT already needs relays too. A member that is ALIVE again can be a relay again.
+        - At each probeTimeout, take the ALIVE others but the target from the view, and choose among them.
+    indirect_probe.the-target-is-never-a-relay:
+      says: at probeTimeout, sends a PingReq with the Ping's seq to indirectProbes random ALIVE others, not the target
+      hints:
+        - The target's claim has changed since the Ping. How do you leave it out of the candidates?
+        - Its new entry does not equal the one that you have stored with the probe. It may even be DEAD by now.
+        - Compare the ids of the members with equals, and not their entries.
     indirect_probe.the-suspicion-waits-for-the-relays:
       says: If there is none, you may suspect at once
       hints:
@@ -2057,8 +2100,8 @@ page:
       hints:
         - Which message of this call goes to the sender, and does it carry your new claim?
         - Refute before you build the answer. Only a Ping and a SyncRequest get an answer anyway.
-        - After a refutation, put your claim first into the Ack. If you send no Ack or Sync, send the sender a Gossip
-          with it.
+        - After a refutation, put your claim first into the Ack. If you send no Ack or Sync, send a Gossip with it to
+          the address from.
     refutation.an-accusation-does-not-cut-the-message-short:
       says: First merges the claims of every message
       hints:
@@ -2072,13 +2115,20 @@ page:
         - Your class refutes while Pings are open. Does each still end with its Ack, or with its timer?
         - An Ack that accuses you answers its Ping all the same. A refutation changes your own claim, and nothing else.
         - Handle the Ack whether or not you have refuted, and leave your open probes and relays alone when you refute.
+    refutation.a-refutation-adds-no-target:
+      says: Each tick pings the next active other member in turn
+      hints:
+        - Why does your class ping itself after it has refuted?
+        - Look at the method that stores your own claim. Does it add the member to a list of targets?
+        - Leave out selfId wherever you add a target, or take each new round from the other members in the view.
     refutation.a-refutation-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
       hints:
-        - Does your own new claim get into the queue when you refute?
+        - Does your own new claim get into the queue when you refute, and stay there until a tick sends it?
         - The sender alone has heard the refutation. The others learn it from your Pings.
-        - Store and queue in one method, and use it for your own claim too.
+        - Store and queue in one method, and use it for your own claim too. If you drop claims, start each new one at 0
+          sends.
     refutation.a-claim-that-you-hear-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -2095,12 +2145,26 @@ page:
         - Does the claim of a member that you did not know get into your queue?
         - "Check both branches of your merge: for a known member, and for an unknown one."
         - Store and queue in one method, and use it for every claim that changes the view.
+    refutation.a-claim-is-passed-on-from-each-state:
+      says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
+        Ping carries queued claims
+      hints:
+        - Does a claim that wins get into your queue, whatever you believed of the member before?
+        - A new incarnation in the same state is news too, and so is the change from DEAD to LEFT.
+        - Store and queue in one method, and use it for every claim that changes the view.
     refutation.a-newer-claim-replaces-the-queued-one:
       says: queue each claim that changes your view, your own too. It replaces the member's older one
       hints:
         - Why does this message carry a claim that you do not believe any more?
         - "The queue needs at most one claim for each member: the one in your view."
         - Keep the queue in a map by member, so that a new claim overwrites the old one.
+    refutation.a-ping-is-full-unless-rounds-are-shuffled:
+      says: "Each Ping carries queued claims, best the least-sent: as many as maxPiggyback allows, or fewer if you shuffle
+        each round of Pings"
+      hints:
+        - Why does this Ping leave out queued claims, although it has room for them?
+        - If both the claims and the targets take turns in a fixed order, a claim can go to the same member each time.
+        - Sort the queue by the number of sends, and put its first config.maxPiggyback() claims into the Ping.
     refutation.your-suspicion-is-passed-on:
       says: From task 6, queue each claim that changes your view, your own too. It replaces the member's older one. Each
         Ping carries queued claims
@@ -2115,10 +2179,10 @@ page:
           end it.
         - n counts yourself and the ALIVE and SUSPECT others. L(n) is 2 for n = 2 or 3, 3 for n = 4 to 7, and 4 for n =
           8 to 15.
-        - L(n) is 32 - Integer.numberOfLeadingZeros(n). At the end, merge a DEAD claim at the incarnation of the
-          suspicion.
+        - L(n) is 32 - Integer.numberOfLeadingZeros(n). At the end, merge a DEAD claim with the incarnation, address and
+          metadata of the suspicion.
     dead_transition.an-old-timer-does-nothing:
-      says: The timer of an earlier suspicion must not end a later one
+      says: The timer of a refuted suspicion must not end a later one
       hints:
         - The member has refuted the first suspicion. What does the timer of that suspicion do?
         - Timers cannot be cancelled. So the timer must know which suspicion it belongs to.
@@ -2132,6 +2196,13 @@ page:
         - A suspicion at a higher incarnation is a new one. Count n after you have stored the claim.
         - Start the timer where you store a SUSPECT claim, and put the member and the incarnation into what the timer
           remembers.
+    dead_transition.a-suspicion-ends-from-each-state:
+      says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted. This includes
+        suspicions that you only hear of
+      hints:
+        - Does this SUSPECT claim start a timer of the full time, and does your class return that timer?
+        - Any message can bring a suspicion, about a member in any state, and about an unknown one.
+        - Start the timer where you store a SUSPECT claim, and add it to the actions that the call returns.
     dead_transition.each-suspicion-runs-on-its-own:
       says: Makes a suspect DEAD after probeTimeout x suspicionMultiplier x L(n), unless it has refuted
       hints:
@@ -2169,6 +2240,18 @@ page:
         - This member has come back since its first death. Why is it removed from the view?
         - Only a member that is still gone may be forgotten, and the time counts from its last death.
         - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
+    dead_transition.the-dead-are-remembered-from-each-state:
+      says: Remember the dead for deadRetention
+      hints:
+        - From which moment do you count the time of this DEAD entry?
+        - The time begins anew with each DEAD claim that you store, whatever the state was before.
+        - Store clock.instant() with each claim. Remove a DEAD entry only when it is older than deadRetention, or never.
+    dead_transition.a-member-comes-back-from-each-state:
+      says: To merge a claim, store it if it supersedes what you believe, or if the member is unknown
+      hints:
+        - What does your class still remember of this member, apart from its entry in the view?
+        - A member that you have forgotten is unknown again, so any claim about it wins.
+        - When you remove a member from the view, remove it from each other map, set and list too.
     dead_transition.each-ping-and-ack-tells-the-suspect:
       says: Put a suspicion into each Ping and Ack to the suspect, relayed ones too, so that it can refute
       hints:
@@ -2223,7 +2306,7 @@ page:
         - The announcement reaches only a few members, or nobody. The others learn of it from your Pings.
         - Queue your claim in updateMetadata. Count a send only for a message that has a receiver.
     metadata_propagation.news-that-does-not-fit-waits:
-      says: Each Ping carries queued claims, up to maxPiggyback, best the least-sent
+      says: "Each Ping carries queued claims, best the least-sent: as many as maxPiggyback allows"
       hints:
         - A message has room for few claims. What happens to those that do not fit?
         - They stay queued, and a send counts only for the claims that the message really carries.
@@ -2256,7 +2339,7 @@ page:
         - A member that has left sends no Ping, even though its view still has others.
         - "Begin tick with: if your own state is LEFT, return an empty list."
     leave.after-leaving-each-ack-says-so:
-      says: your Acks carry that claim
+      says: you need only answer Pings, with your claim
       hints:
         - After leave, do you still answer each Ping, and does each Ack say that you have LEFT?
         - The queue drops that claim after some sends, but every Ack needs it.

@@ -152,12 +152,95 @@ class PageClausesTest {
                                 + ".ifPresent(found -> escalate(claim, MemberState.DEAD, later))"));
     }
 
+    static Stream<Arguments> bugsOfOneMessageOrState() {
+        return Stream.of(
+                bug(
+                        "a Sync makes a dead member a suspect",
+                        1,
+                        "merge(claim, actions);\n            }",
+                        "merge(message instanceof Sync && claim.state() == MemberState.DEAD && "
+                                + "find(claim.id()).filter(GossipProtocol::isAlive).isPresent() ? new "
+                                + "MemberUpdate(claim.id(), MemberState.SUSPECT, claim.incarnation(), claim.address(), "
+                                + "claim.metadata()) : claim, actions); }"),
+                bug(
+                        "a SyncRequest replaces the entry of a member that has left",
+                        1,
+                        "merge(claim, actions);\n            }",
+                        "if (message instanceof SyncRequest) { view.values().removeIf(old -> "
+                                + "old.id().equals(claim.id()) && old.state() == MemberState.LEFT); } merge(claim, "
+                                + "actions); }"),
+                bug(
+                        "a Ping makes its sender ALIVE",
+                        1,
+                        "answerPing(from, ping, actions);",
+                        "find(ping.from()).filter(old -> old.state() == MemberState.DEAD).ifPresent(old -> "
+                                + "store(new MemberUpdate(old.id(), MemberState.ALIVE, old.incarnation(), "
+                                + "old.address(), old.metadata()))); answerPing(from, ping, actions);"),
+                bug(
+                        "a PingReq brings no death",
+                        3,
+                        "merge(claim, actions);\n            }",
+                        "if (!(message instanceof PingReq) || claim.state() != MemberState.DEAD) { "
+                                + "merge(claim, actions); } }"),
+                bug(
+                        "an Ack ends no suspicion",
+                        4,
+                        "merge(claim, actions);\n            }",
+                        "if (!(message instanceof Ack) || claim.state() != MemberState.ALIVE || "
+                                + "find(claim.id()).filter(old -> old.state() == MemberState.SUSPECT).isEmpty()) { "
+                                + "merge(claim, actions); } }"),
+                bug(
+                        "a suspect is probed without relays",
+                        5,
+                        "if (target == null) {\n            return;\n        }\n        List<Member>",
+                        "if (target == null || target.state() == MemberState.SUSPECT) { return; } " + "List<Member>"),
+                bug(
+                        "the target is known by its entry",
+                        5,
+                        "!member.id().equals(target.id())",
+                        "!member.toUpdate().equals(target)"),
+                bug(
+                        "only a Gossip can say that you have left",
+                        6,
+                        "refuted |= refute(claim);",
+                        "refuted |= (claim.state() != MemberState.LEFT || message instanceof Gossip) && "
+                                + "refute(claim);"),
+                bug(
+                        "the return of a member that has left is no news",
+                        6,
+                        "store(claim);",
+                        "store(claim); if (old != null && old.state() == MemberState.LEFT && claim.state() "
+                                + "== MemberState.ALIVE) { news.remove(claim.id()); }"),
+                bug(
+                        "a suspicion in a Sync has no timer",
+                        7,
+                        "if (message instanceof Ping ping) {",
+                        "if (message instanceof Sync) { actions.removeIf(ScheduleTimer.class::isInstance); } "
+                                + "if (message instanceof Ping ping) {"),
+                bug(
+                        "a suspicion in a Ping has no timer",
+                        7,
+                        "if (message instanceof Ping ping) {",
+                        "if (message instanceof Ping ping) { " + "actions.removeIf(ScheduleTimer.class::isInstance);"),
+                arguments(
+                        "a forgotten member stays dead",
+                        7,
+                        List.of(
+                                "view.values().removeIf(member -> !isActive(member) &&",
+                                "view.values().stream().filter(member -> !isActive(member) && "
+                                        + "!member.lastUpdate().isAfter(cutoff)).forEach(member -> timers.put(\"gone \" + "
+                                        + "member.id(), null)); view.values().removeIf(member -> !isActive(member) &&",
+                                "if (old != null && !claim",
+                                "if (timers.containsKey(\"gone \" + claim.id()) && old == null && claim.incarnation() "
+                                        + "== 0 || old != null && !claim")));
+    }
+
     private static Arguments bug(String name, int task, String correct, String wrong) {
         return arguments(name, task, List.of(correct, wrong));
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource({"brokenClauses", "bugsThatNeedCompany"})
+    @MethodSource({"brokenClauses", "bugsThatNeedCompany", "bugsOfOneMessageOrState"})
     @Tag("weekly")
     void aBugLosesPointsFirstInItsOwnTask(String name, int task, List<String> edit) throws Ungradable {
         GradeReport report = grade(SuiteSettings.outcomesOnly(), edit);

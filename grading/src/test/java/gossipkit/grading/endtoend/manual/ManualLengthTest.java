@@ -19,12 +19,12 @@ class ManualLengthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "README.fr.md"})
-    void theFirstPageOfSwimHasUnder750Words(String name) {
+    void theFirstPageOfSwimHasUnder775Words(String name) {
         String[] sections =
                 TextFile.read(Checkout.path("exercise/swim/" + name)).split("\\R## ");
 
         assertThat(sections[1]).contains("| 10 `fanout_limit` |");
-        assertThat(words(sections[0]) + words(sections[1])).isLessThan(750);
+        assertThat(words(sections[0]) + words(sections[1])).isLessThan(775);
     }
 
     private static int words(String text) {

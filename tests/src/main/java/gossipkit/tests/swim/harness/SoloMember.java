@@ -54,6 +54,7 @@ public final class SoloMember {
     private Duration now = Duration.ZERO;
     private Optional<Duration> lastTick = Optional.empty();
     private int task = Integer.MAX_VALUE;
+    private CrashBlame blame = CrashBlame.STRICT;
     private boolean skippedTimer;
     private long inputs;
 
@@ -127,6 +128,11 @@ public final class SoloMember {
 
     /** The host calls handleTimer with any name, now. */
     public Actions fire(String name) {
+        boolean isProbeTimeout = lastTick.map(config.probeTimeout()::plus).equals(Optional.of(now));
+        return blame.call(isProbeTimeout ? Tasks.INDIRECT_PROBE : Tasks.SUSPICION, () -> callTimer(name));
+    }
+
+    private Actions callTimer(String name) {
         return call("handleTimer(\"" + name + "\")", () -> {
             try {
                 List<GossipAction> actions = protocol.handleTimer(name);
@@ -149,6 +155,13 @@ public final class SoloMember {
      */
     public SoloMember forTask(int checked) {
         task = checked;
+        return this;
+    }
+
+    /** From now on, a crash in the timer at probeTimeout counts against task 5, and in any other against task 4. */
+    @API(status = API.Status.INTERNAL)
+    public SoloMember with(CrashBlame crashBlame) {
+        blame = crashBlame;
         return this;
     }
 

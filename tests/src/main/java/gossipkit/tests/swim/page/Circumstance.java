@@ -26,6 +26,9 @@ enum Circumstance {
     RELAY(3, "a PingReq that comes meanwhile"),
     PING(3, "a Ping that comes meanwhile"),
 
+    REFUTATION(6, "an earlier refutation by node1"),
+    METADATA(9, "an earlier call of updateMetadata"),
+
     NAMES(1, "names with a dash");
 
     private final int firstTask;

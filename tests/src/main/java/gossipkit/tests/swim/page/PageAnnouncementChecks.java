@@ -16,6 +16,7 @@ import static gossipkit.tests.swim.page.Steps.expectPingsToOutlast;
 import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.expectToSpread;
 import static gossipkit.tests.swim.page.Steps.names;
+import static gossipkit.tests.swim.page.Steps.ownClaim;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +29,6 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
-import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
@@ -170,12 +170,12 @@ public class PageAnnouncementChecks {
                     MemberUpdate death = scene.node3.dead(0);
                     if (activeMembers == 4) {
                         // Without this suspect, L(n) would be smaller.
-                        scene.hear(scene.node4.suspect(0));
+                        scene.setUp(scene.node4.suspect(0));
                     }
                     scene.answeredTick();
                     List<Send> sends = new ArrayList<>();
                     scene.watch((message, actions) -> sends.addAll(actions.sends()));
-                    scene.hear(death);
+                    scene.setUp(death);
 
                     int periods = scene.isQuiet() ? 60 : 100;
                     for (int seq = 0; seq < periods; seq++) {
@@ -214,7 +214,7 @@ public class PageAnnouncementChecks {
             @ForAll boolean hasRefuted) {
         amongAllStates(9, fanout, members, scene -> {
             if (hasRefuted) {
-                Actions.ifWritten(() -> scene.hear(NODE1.suspect(2)));
+                Actions.ifWritten(() -> scene.receive(scene.node2, Peer.gossip(NODE1.suspect(2))));
             }
             long before = scene.member.incarnation();
 
@@ -262,7 +262,7 @@ public class PageAnnouncementChecks {
     }
 
     /** The claim competes with other news, and leaves the queue during these Pings. */
-    @Property(tries = 5)
+    @Property(tries = 6)
     @Check(task = "leave", rules = "L2")
     void afterLeavingEachAckSaysSo(@ForAll Sender sender) {
         playQuietlyUnless(sender == Sender.ALIVE, 9, PATIENT.withMaxPiggyback(2), 4, scene -> {
@@ -281,19 +281,20 @@ public class PageAnnouncementChecks {
         });
     }
 
-    /** Its refutation is still queued when it leaves at incarnation 2. */
-    @Property(tries = 60)
+    /** Its refutation is still queued when it leaves. The claim about it is older, of the same age, or newer. */
+    @Property(tries = 108)
     @Check(task = "leave", rules = "L2")
     void whoHasLeftIsNeverAlive(
             @ForAll Kind message, @ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int incarnation) {
         playQuietlyUnless(state == SUSPECT && incarnation == 2, 9, DEFAULTS, 4, scene -> {
-            scene.hear(NODE1.suspect(0));
+            MemberUpdate accusation = scene.member.accusation();
+            scene.setUp(accusation);
             scene.call(SoloMember::leave);
             scene.watch((handled, actions) -> actions.claimsAbout(NODE1)
                     .forEach(claim ->
                             expect("the state that it claims", claim.state()).isEqualTo(LEFT)));
 
-            message.send(scene, scene.node2, NODE1.claim(state, incarnation));
+            message.send(scene, scene.node2, NODE1.claim(state, accusation.incarnation() + incarnation));
             // A course may drop task 8.
             Actions.ifWritten(() -> scene.call(member -> member.updateMetadata("role", "leader")));
             scene.call(member -> member.bootstrap(List.of(scene.node3.address())));
@@ -306,7 +307,7 @@ public class PageAnnouncementChecks {
     /** node3 is SUSPECT, and so active. Two more members have gone. The queue has more claims than a message. */
     private static void amongAllStates(int task, int fanout, int members, Consumer<Scene> property) {
         playQuietlyUnless(fanout == 2, task, DEFAULTS.withFanout(fanout).withMaxPiggyback(3), members, scene -> {
-            scene.hear(
+            scene.setUp(
                     scene.node3.suspect(0),
                     scene.peer(30).dead(0),
                     scene.peer(31).left(0));
@@ -324,9 +325,5 @@ public class PageAnnouncementChecks {
         for (Gossip gossip : actions.messages(Gossip.class)) {
             expect("the claims in the Gossip", gossip.updates()).contains(ownClaim(scene));
         }
-    }
-
-    private static MemberUpdate ownClaim(Scene scene) {
-        return Demands.demandPresent("V1.sorted-by-id", "node1 in its own view", scene.member.ownClaim());
     }
 }

@@ -7,15 +7,19 @@ import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Scenes.playQuietly;
 import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
+import static gossipkit.tests.swim.page.Scenes.playWithoutCompany;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
-import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
 import static gossipkit.tests.swim.page.Steps.claimsTo;
 import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectMerge;
+import static gossipkit.tests.swim.page.Steps.expectReports;
 import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.expectToSpread;
 import static gossipkit.tests.swim.page.Steps.pingIn;
+import static gossipkit.tests.swim.page.Steps.relayedPing;
+import static gossipkit.tests.swim.page.Steps.ticksUntilPinged;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import gossipkit.swim.GossipAction.MembershipChange;
@@ -46,6 +50,10 @@ import org.apiguardian.api.API;
 @Checks(value = "dead_transition", builtIn = true)
 public class PageDeathChecks {
 
+    /** Suspicions end and the dead are forgotten within seconds, so that each {@link Past} is short. */
+    private static final GossipConfig BRIEF =
+            DEFAULTS.withSuspicionMultiplier(3).withDeadRetention(Duration.ofSeconds(4));
+
     /** The two members that have gone do not count towards n. An Ack that comes too late is no refutation. */
     @Property(tries = 40)
     @Check(rules = "T2")
@@ -55,7 +63,7 @@ public class PageDeathChecks {
             @ForAll boolean ackComesLate) {
         GossipConfig config = DEFAULTS.withProbeTimeout(Duration.ofMillis(300)).withSuspicionMultiplier(multiplier);
         playQuietlyUnless(multiplier == 2, 7, config, members, scene -> {
-            scene.hear(scene.peer(20).dead(0), scene.peer(21).left(0));
+            scene.setUp(scene.peer(20).dead(0), scene.peer(21).left(0));
             Pinged ping = pingIn(scene.nextTick());
 
             scene.answeredTick();
@@ -75,14 +83,26 @@ public class PageDeathChecks {
             @ForAll MemberState stateBefore,
             @ForAll boolean amongSuspects) {
         playQuietlyUnless(members == 4 && stateBefore == ALIVE, 7, DEFAULTS, members, scene -> {
-            scene.hear(Peer.claims(scene.peers(2, 3), amongSuspects ? SUSPECT : ALIVE, 0));
-            scene.hear(scene.node3.claim(stateBefore, 1));
+            scene.setUp(Peer.claims(scene.peers(2, 3), amongSuspects ? SUSPECT : ALIVE, 0));
+            scene.setUp(scene.node3.claim(stateBefore, 1));
             scene.pass(DEFAULTS.probeTimeout());
 
-            scene.hear(scene.node3.suspect(2));
-            scene.hear(scene.node2.alive(1));
+            scene.setUp(scene.node3.suspect(2));
+            scene.setUp(scene.node2.alive(1));
 
             expectDeath(scene, scene.node3.dead(2), scene.member.now(), members);
+        });
+    }
+
+    @Example
+    @Check(rules = "T2")
+    void aSuspicionEndsFromEachState() {
+        playWithoutCompany(7, BRIEF, 3, scene -> {
+            Peer peer = scene.memberWithPast();
+
+            scene.hear(peer.suspect(Past.NEWER));
+
+            expectDeath(scene, peer.dead(Past.NEWER), scene.member.now(), 4);
         });
     }
 
@@ -96,7 +116,7 @@ public class PageDeathChecks {
             Duration secondBegins = Duration.ofMillis(1500L * gap);
             scene.hear(scene.node3.suspect(0));
             scene.pass(secondBegins);
-            scene.hear(second.suspect(0), NODE1.suspect(0));
+            scene.hear(second.suspect(0), scene.member.accusation());
 
             if (firstRefutes) {
                 scene.hear(scene.node3.alive(1));
@@ -151,7 +171,7 @@ public class PageDeathChecks {
     @Check(rules = "P1")
     void whoDiesHereIsNotPinged() {
         play(7, DEFAULTS, 4, scene -> {
-            scene.hear(scene.node3.suspect(0));
+            scene.setUp(scene.node3.suspect(0));
             scene.answeredTicks(10);
             expectState(scene, scene.node3, DEAD, "after 10 ticks");
 
@@ -166,7 +186,7 @@ public class PageDeathChecks {
     @Check(rules = "M4")
     void aDeathIsPassedOn() {
         play(7, DEFAULTS, 4, scene -> {
-            scene.hear(scene.node3.suspect(0));
+            scene.setUp(scene.node3.suspect(0));
             scene.pass(Active.suspicionTime(DEFAULTS, 3).minus(MOMENT));
 
             expectToSpread(scene, scene.node3.dead(0));
@@ -195,15 +215,43 @@ public class PageDeathChecks {
     @Check(rules = "M6")
     void anEarlierDeathIsOver(@ForAll boolean diesAgain) {
         play(7, DEFAULTS.withDeadRetention(Duration.ofSeconds(10)), 4, scene -> {
-            scene.hear(scene.node3.dead(0));
+            scene.setUp(scene.node3.dead(0));
             scene.answeredTicks(6);
-            scene.hear(scene.node3.alive(1));
+            scene.setUp(scene.node3.alive(1));
             MemberUpdate claim = scene.node3.claim(diesAgain ? DEAD : ALIVE, 1);
-            scene.hear(claim);
+            scene.setUp(claim);
 
             scene.answeredTicks(8);
 
             expectInView(scene, claim);
+        });
+    }
+
+    /** The time counts from the last claim, and not from the one before. */
+    @Example
+    @Check(rules = "M6")
+    void theDeadAreRememberedFromEachState() {
+        playWithoutCompany(7, BRIEF, 3, scene -> {
+            Peer peer = scene.memberWithPast();
+            scene.answeredTicks(2);
+            scene.setUp(peer.dead(Past.NEWER));
+
+            scene.answeredTicks(3);
+
+            expectState(scene, peer, DEAD, "before deadRetention is over");
+        });
+    }
+
+    /** At incarnation 0, the claim wins only if the member is unknown or forgotten. */
+    @Property(tries = 2)
+    @Check(rules = "L3")
+    void aMemberComesBackFromEachState(@ForAll boolean hasRestarted) {
+        playWithoutCompany(7, BRIEF, 3, scene -> {
+            Peer peer = expectMerge(scene, ALIVE, hasRestarted ? 0 : Past.NEWER, scene::hear);
+
+            if (scene.member.state(peer).equals(Optional.of(ALIVE))) {
+                ticksUntilPinged(scene, peer);
+            }
         });
     }
 
@@ -213,7 +261,7 @@ public class PageDeathChecks {
     void eachPingAndAckTellsTheSuspect(@ForAll @IntRange(min = 4, max = 9) int members) {
         playQuietlyUnless(members == 4, 7, PATIENT.withMaxPiggyback(2), members, scene -> {
             List<Peer> suspects = scene.peers(3, 4);
-            scene.hear(Peer.claims(suspects, SUSPECT, 0));
+            scene.setUp(Peer.claims(suspects, SUSPECT, 0));
             scene.watch((message, actions) -> suspects.forEach(suspect -> expectSuspicionIn(actions, suspect)));
 
             for (int round = 0; round < 2; round++) {
@@ -221,7 +269,7 @@ public class PageDeathChecks {
                     scene.receive(suspect, suspect.ping(7));
                     scene.receive(suspect, suspect.ping(8, scene.member.accusation()));
                     scene.receive(scene.node2, scene.node2.pingReq(9, suspect));
-                    Pinged relayed = pingIn(scene.receive(suspect, suspect.pingReq(10, scene.node2)));
+                    Pinged relayed = relayedPing(scene, suspect, suspect.pingReq(10, scene.node2));
                     scene.receive(scene.node2, relayed.ack());
                 }
                 scene.answeredTicks(round == 0 ? 4 * members : 0);
@@ -235,7 +283,7 @@ public class PageDeathChecks {
     void aDeadMemberIsToldSo(
             @ForAll @IntRange(max = 2) int quarterMinutes, @ForAll boolean byPing, @ForAll boolean hasMoved) {
         playQuietlyUnless(quarterMinutes == 0, 7, DEFAULTS.withMaxPiggyback(2), 5, scene -> {
-            scene.hear(scene.node3.dead(2));
+            scene.setUp(scene.node3.dead(2));
             scene.answeredTicks(15 * quarterMinutes);
             scene.receive(scene.node2, Peer.sync(Peer.claims(scene.peers(4, 9), ALIVE, 1)));
             Peer back = hasMoved ? scene.node3.moved() : scene.node3;
@@ -265,8 +313,10 @@ public class PageDeathChecks {
 
         expectState(scene, suspect, DEAD, "after " + end + " and a tick");
         expectInView(scene, death);
-        expect("the reports about " + suspect, reportsAbout(suspect, actions))
-                .isEqualTo(List.of(new MembershipChange(suspect.id(), Optional.of(SUSPECT), DEAD)));
+        expectReports(
+                "the reports about " + suspect,
+                reportsAbout(suspect, actions),
+                List.of(new MembershipChange(suspect.id(), Optional.of(SUSPECT), DEAD)));
     }
 
     private static List<MembershipChange> reportsAbout(Peer peer, Actions actions) {

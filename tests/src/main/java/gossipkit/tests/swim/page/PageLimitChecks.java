@@ -3,12 +3,11 @@ package gossipkit.tests.swim.page;
 import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
-import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
-import static gossipkit.tests.swim.page.Steps.aboutNode1;
 import static gossipkit.tests.swim.page.Steps.claimsTo;
+import static gossipkit.tests.swim.page.Steps.ownClaim;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +20,7 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
+import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
@@ -69,18 +69,19 @@ public class PageLimitChecks {
     }
 
     /** The answer has room for one claim. Beside the refutation, the claim about the sender may be due. */
-    @Property(tries = 10)
+    @Property(tries = 12)
     @Check(rules = "S2")
     void aRefutationHasPriority(@ForAll Sender sender, @ForAll boolean byPing) {
-        play(10, DEFAULTS.withMaxPiggyback(1), 4, scene -> {
+        playQuietlyUnless(byPing, 10, DEFAULTS.withMaxPiggyback(1), 4, scene -> {
             Peer peer = sender.in(scene);
+            MemberUpdate own = ownClaim(scene);
 
             Actions answer = (byPing ? Kind.PING : Kind.GOSSIP)
-                    .send(scene, peer, NODE1.suspect(0))
+                    .send(scene, peer, scene.member.accusation())
                     .answer();
 
             expect("the claims about node1 that " + peer + " is sent", claimsTo(peer, NODE1, answer))
-                    .contains(aboutNode1(ALIVE, 1));
+                    .contains(new MemberUpdate(own.id(), ALIVE, own.incarnation() + 1, own.address(), own.metadata()));
         });
     }
 

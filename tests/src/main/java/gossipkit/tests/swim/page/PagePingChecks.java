@@ -6,6 +6,7 @@ import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Scenes.playQuietly;
 import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
+import static gossipkit.tests.swim.page.Scenes.playWithoutCompany;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
@@ -13,8 +14,10 @@ import static gossipkit.tests.swim.page.Steps.PATIENT;
 import static gossipkit.tests.swim.page.Steps.acksTo;
 import static gossipkit.tests.swim.page.Steps.expectAck;
 import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectMerge;
 import static gossipkit.tests.swim.page.Steps.names;
 import static gossipkit.tests.swim.page.Steps.pingIn;
+import static gossipkit.tests.swim.page.Steps.relayedPing;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import gossipkit.swim.GossipAction.MembershipChange;
@@ -52,7 +55,7 @@ public class PagePingChecks {
             List<Peer> pinged = new ArrayList<>();
             for (int tick = 1; tick <= 3 * (members - 1); tick++) {
                 if (node2Changes) {
-                    scene.hear(scene.node2.claim(tick % 2 == 0 ? ALIVE : SUSPECT, tick / 2));
+                    scene.setUp(scene.node2.claim(tick % 2 == 0 ? ALIVE : SUSPECT, tick / 2));
                 }
                 pinged.add(probe(scene).target());
                 if (pinged.size() == members - 1) {
@@ -70,7 +73,7 @@ public class PagePingChecks {
     void exactlyTheActiveArePinged(@ForAll MemberState stateOfNode3, @ForAll @IntRange(max = 4) int ticksBefore) {
         playQuietlyUnless(ticksBefore == 1, 2, PATIENT, 4, scene -> {
             pingedIn(ticksBefore, scene);
-            scene.hear(scene.node3.claim(stateOfNode3, 1), scene.peer(5).alive(0));
+            scene.setUp(scene.node3.claim(stateOfNode3, 1), scene.peer(5).alive(0));
             List<Peer> active = new ArrayList<>(scene.peers(2, 5));
             active.removeIf(peer -> peer.equals(scene.node3) && !Active.is(stateOfNode3));
 
@@ -91,6 +94,21 @@ public class PagePingChecks {
 
             expect("the members that are pinged in the next 6 ticks", pingedIn(6, scene))
                     .isEqualTo(names(List.of(scene.node2, back)));
+        });
+    }
+
+    /** A round is under way when the claim comes. */
+    @Property(tries = 4)
+    @Check(task = "probe_cycle", rules = "P1")
+    void aMemberIsPingedFromEachState(@ForAll MemberState state) {
+        playWithoutCompany(2, PATIENT, 2, scene -> {
+            Peer peer = scene.memberWithPast();
+            probe(scene);
+
+            scene.hear(peer.claim(state, Past.NEWER));
+
+            expect("the members that are pinged in the next 4 ticks", pingedIn(4, scene))
+                    .isEqualTo(names(Active.is(state) ? List.of(scene.node2, peer) : List.of(scene.node2)));
         });
     }
 
@@ -129,7 +147,7 @@ public class PagePingChecks {
     @Check(task = "ping_ack", rules = "P3")
     void eachPingGetsAnAck(@ForAll @LongRange(max = 1000) long seq, @ForAll MemberState stateOfNode3) {
         play(3, DEFAULTS, 3, scene -> {
-            scene.hear(scene.node3.claim(stateOfNode3, 1));
+            scene.setUp(scene.node3.claim(stateOfNode3, 1));
 
             for (Peer sender : List.of(scene.node2, scene.node2, scene.node3, scene.node4)) {
                 expectAck(scene.receive(sender, sender.ping(seq)), sender, NODE1.ack(seq));
@@ -137,15 +155,15 @@ public class PagePingChecks {
         });
     }
 
-    @Property(tries = 5)
+    @Property(tries = 6)
     @Check(task = "ping_ack", rules = "P3")
     void anAckGoesWhereTheRequestCameFrom(@ForAll Sender sender) {
         play(3, DEFAULTS, 3, scene -> {
             Peer peer = sender.in(scene);
 
-            expectAck(scene.receive(peer, peer.ping(7)), peer, NODE1.ack(7));
-            Pinged relayed = pingIn(scene.receive(peer, peer.pingReq(8, scene.node3)));
-            expectAck(scene.receive(scene.node3, relayed.ack()), peer, scene.node3.ack(8));
+            Statement.ACK.judge(() -> expectAck(scene.receive(peer, peer.ping(7)), peer, NODE1.ack(7)));
+            Pinged relayed = relayedPing(scene, peer, peer.pingReq(8, scene.node3));
+            Statement.RELAY.judge(() -> expectAck(scene.receive(scene.node3, relayed.ack()), peer, scene.node3.ack(8)));
         });
     }
 
@@ -153,7 +171,7 @@ public class PagePingChecks {
     @Property(tries = 9)
     @Check(task = "ping_ack", rules = "M1")
     void aMessageIsBothMergedAndAnswered(@ForAll Kind message) {
-        if (message == Kind.ACK || message == Kind.ACK_OF_A_PROBE) {
+        if (message.task > 3) {
             return;
         }
         play(3, PATIENT, 4, scene -> {
@@ -167,6 +185,21 @@ public class PagePingChecks {
         });
     }
 
+    @Property(tries = 8)
+    @Check(task = "ping_ack", rules = "M1")
+    void aPingIsMergedFromEachState(@ForAll MemberState state, @ForAll boolean isRequest) {
+        Kind message = isRequest ? Kind.PING_REQ : Kind.PING;
+        playWithoutCompany(
+                3,
+                PATIENT,
+                3,
+                scene -> expectMerge(
+                        scene,
+                        state,
+                        1,
+                        claim -> message.send(scene, scene.node2, claim).answer()));
+    }
+
     /** First node4 sends an Ack with the seq of the relayed Ping. */
     @Property(tries = 12)
     @Check(task = "ping_ack", rules = "P7")
@@ -175,17 +208,18 @@ public class PagePingChecks {
         play(3, PATIENT, 3, scene -> {
             Peer target = forNode2 ? scene.node2 : scene.node3;
             Peer requester = scene.otherThan(target);
-            scene.hear(target.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
+            scene.setUp(target.claim(targetIsSuspect ? SUSPECT : ALIVE, 0));
 
             Actions asked = scene.receive(requester, requester.pingReq(seq, target));
             expect("the receivers of a Ping", asked.receivers(Ping.class)).isEqualTo(names(List.of(target)));
-            Ack wrong = scene.node4.ack(pingIn(asked).seq());
+            Pinged relayed = Pinged.in(asked, Statement.RELAY.id);
+            Ack wrong = scene.node4.ack(relayed.seq());
             Actions early = asked.and(Actions.ifWritten(() -> scene.receive(scene.node4, wrong)));
             expect("the Acks to " + requester + " before " + target + " has answered", acksTo(requester, early))
                     .isEmpty();
             scene.pass(DEFAULTS.probeTimeout().minus(MOMENT));
 
-            expectAck(scene.receive(target, pingIn(asked).ack()), requester, target.ack(seq));
+            expectAck(scene.receive(target, relayed.ack()), requester, target.ack(seq));
         });
     }
 
@@ -195,7 +229,7 @@ public class PagePingChecks {
     void aRelayMergesBeforeItPings(@ForAll boolean wasDead, @ForAll boolean isSuspect) {
         play(3, PATIENT, 3, scene -> {
             Peer target = wasDead ? scene.node3.moved() : scene.node4;
-            scene.hear(scene.node3.dead(0));
+            scene.setUp(scene.node3.dead(0));
 
             Actions asked = scene.receive(
                     scene.node2, scene.node2.pingReq(7, target, target.claim(isSuspect ? SUSPECT : ALIVE, 1)));
@@ -216,7 +250,7 @@ public class PagePingChecks {
                 expectNewSeq(own, earlier);
                 for (Peer requester : List.of(scene.node2, scene.node3)) {
                     PingReq request = requester.pingReq(own.seq(), scene.otherThan(requester));
-                    expectNewSeq(pingIn(scene.receive(requester, request)), earlier);
+                    expectNewSeq(relayedPing(scene, requester, request), earlier);
                 }
                 Actions.ifWritten(() -> scene.answer(own));
             }
@@ -236,8 +270,8 @@ public class PagePingChecks {
             Peer target = sameTarget ? scene.node3 : scene.peer(5);
             long seq = sameSeq && !sameRequester ? 7 : 8;
 
-            Pinged first = pingIn(scene.receive(scene.node2, scene.node2.pingReq(7, scene.node3)));
-            Pinged second = pingIn(scene.receive(requester, requester.pingReq(seq, target)));
+            Pinged first = relayedPing(scene, scene.node2, scene.node2.pingReq(7, scene.node3));
+            Pinged second = relayedPing(scene, requester, requester.pingReq(seq, target));
             Actions answers =
                     scene.asOneStep(() -> (secondIsFaster ? Stream.of(second, first) : Stream.of(first, second))
                             .map(ping -> scene.receive(ping.target(), ping.ack()))

@@ -7,13 +7,17 @@ import static gossipkit.tests.swim.page.Expectations.expectChoice;
 import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Scenes.playQuietly;
 import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
+import static gossipkit.tests.swim.page.Scenes.playWithoutCompany;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.PATIENT;
 import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectMerge;
+import static gossipkit.tests.swim.page.Steps.expectReports;
 import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.names;
 import static gossipkit.tests.swim.page.Steps.pingIn;
+import static gossipkit.tests.swim.page.Steps.ticksUntilPinged;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +55,7 @@ public class PageSuspicionChecks {
             @ForAll @IntRange(min = 600, max = 3000) int intervalMillis, @ForAll @IntRange(max = 300) int incarnation) {
         Duration interval = Duration.ofMillis(intervalMillis);
         play(4, PATIENT.withProbeInterval(interval), 1, scene -> {
-            scene.hear(Peer.claims(scene.peers(2, 4), ALIVE, incarnation));
+            scene.setUp(Peer.claims(scene.peers(2, 4), ALIVE, incarnation));
             scene.answeredTick();
             Peer target = pingIn(scene.nextTick()).target();
 
@@ -60,8 +64,10 @@ public class PageSuspicionChecks {
             Actions actions = scene.nextTick();
 
             expectInView(scene, target.suspect(incarnation));
-            expect("the reports", actions.changes())
-                    .isEqualTo(List.of(new MembershipChange(target.id(), Optional.of(ALIVE), SUSPECT)));
+            expectReports(
+                    "the reports",
+                    actions.changes(),
+                    List.of(new MembershipChange(target.id(), Optional.of(ALIVE), SUSPECT)));
         });
     }
 
@@ -140,17 +146,47 @@ public class PageSuspicionChecks {
     void aChangedClaimPreventsTheSuspicion(
             @ForAll MemberState state, @ForAll @IntRange(max = 3) int thirds, @ForAll boolean wasSuspect) {
         playQuietlyUnless(thirds == 1, 4, PATIENT, 4, scene -> {
-            scene.hear(Peer.claims(scene.peers(2, 4), wasSuspect ? SUSPECT : ALIVE, 0));
+            scene.setUp(Peer.claims(scene.peers(2, 4), wasSuspect ? SUSPECT : ALIVE, 0));
             Peer target = pingIn(scene.nextTick()).target();
             MemberUpdate changed = target.claim(state, state == ALIVE || wasSuspect ? 1 : 0);
 
             scene.pass(Duration.ofMillis(333L * thirds));
-            scene.receive(scene.otherThan(target), Peer.gossip(changed));
+            scene.hearFrom(scene.otherThan(target), changed);
             Actions actions = scene.nextTick();
 
             expectInView(scene, changed);
             expect("the reports at the end of the period", actions.changes()).isEmpty();
         });
+    }
+
+    @Example
+    @Check(task = "suspicion_timeout", rules = "P5")
+    void aSilentMemberIsSuspectedFromEachState() {
+        playWithoutCompany(4, PATIENT, 3, scene -> {
+            Peer peer = scene.memberWithPast();
+            scene.setUp(peer.alive(Past.NEWER));
+
+            ticksUntilPinged(scene, peer);
+            scene.nextTick();
+
+            expectInView(scene, peer.suspect(Past.NEWER));
+        });
+    }
+
+    @Property(tries = 8)
+    @Check(task = "suspicion_timeout", rules = "M1")
+    void anAckIsMergedFromEachState(@ForAll MemberState state, @ForAll boolean endsAProbe) {
+        Kind message = endsAProbe ? Kind.ACK_OF_A_PROBE : Kind.ACK;
+        int incarnation = endsAProbe ? Past.NEWER : 1;
+        playWithoutCompany(
+                4,
+                PATIENT,
+                3,
+                scene -> expectMerge(
+                        scene,
+                        state,
+                        incarnation,
+                        claim -> message.send(scene, scene.node2, claim).answer()));
     }
 
     @Property(tries = 8)
@@ -208,13 +244,45 @@ public class PageSuspicionChecks {
         });
     }
 
+    /** In five periods, the member is both a target and a candidate. Each target answers after probeTimeout. */
+    @Property(tries = 2)
+    @Check(task = "indirect_probe", rules = "P4")
+    void relaysAreAskedFromEachState(@ForAll boolean isSuspect) {
+        playWithoutCompany(5, PATIENT, 3, scene -> {
+            Peer peer = scene.memberWithPast();
+            scene.setUp(peer.claim(isSuspect ? SUSPECT : ALIVE, Past.NEWER));
+
+            for (int period = 0; period < 5; period++) {
+                Pinged ping = pingIn(scene.nextTick());
+                List<Peer> candidates = others(scene, isSuspect ? 3 : 4, ping.target());
+                List<String> relays =
+                        scene.pass(PATIENT.probeTimeout().plus(MOMENT)).receivers(PingReq.class);
+                expectChoice("relays for " + ping.target(), relays, PATIENT.indirectProbes(), names(candidates));
+                scene.answer(ping);
+            }
+        });
+    }
+
+    /** The target's claim changes after the Ping. Then node1 need not ask anybody. */
+    @Property(tries = 4)
+    @Check(task = "indirect_probe", rules = "P4")
+    void theTargetIsNeverARelay(@ForAll MemberState state) {
+        playQuietly(5, PATIENT, 4, scene -> {
+            Peer target = pingIn(scene.nextTick()).target();
+            scene.hearFrom(scene.otherThan(target), target.claim(state, 1));
+
+            expect("the relays", scene.pass(PATIENT.probeTimeout()).receivers(PingReq.class))
+                    .doesNotContain(target.toString());
+        });
+    }
+
     /** Of the three others, only so many are ALIVE. */
     @Property(tries = 4)
     @Check(task = "indirect_probe", rules = "P4")
     void theSuspicionWaitsForTheRelays(@ForAll @IntRange(max = 3) int relays) {
         play(5, PATIENT, 5, scene -> {
             Peer target = pingIn(scene.nextTick()).target();
-            scene.hear(Peer.claims(others(scene, 5, target).subList(relays, 3), SUSPECT, 0));
+            scene.setUp(Peer.claims(others(scene, 5, target).subList(relays, 3), SUSPECT, 0));
 
             scene.pass((relays == 0 ? PATIENT.probeTimeout() : PATIENT.probeInterval()).minus(MOMENT));
             expectState(scene, target, ALIVE, relays == 0 ? "just before probeTimeout" : "just before probeInterval");
@@ -255,7 +323,7 @@ public class PageSuspicionChecks {
     @Check(task = "indirect_probe", rules = "P6")
     void anAnsweredPingNeedsNoRelays(@ForAll boolean twoAreSuspect) {
         play(5, PATIENT, 5, scene -> {
-            scene.hear(Peer.claims(scene.peers(2, 3), twoAreSuspect ? SUSPECT : ALIVE, 0));
+            scene.setUp(Peer.claims(scene.peers(2, 3), twoAreSuspect ? SUSPECT : ALIVE, 0));
 
             for (int period = 0; period < 4; period++) {
                 scene.answeredTick();
@@ -278,7 +346,7 @@ public class PageSuspicionChecks {
                     scene.pass(PATIENT.probeTimeout().plus(MOMENT)).sends(PingReq.class);
 
             expect("the PingReqs at probeTimeout", requests).isNotEmpty();
-            scene.hear(relay.claim(stateOfRelay, 0));
+            scene.setUp(relay.claim(stateOfRelay, 0));
             scene.receive(relay, ping.ack());
             scene.nextTick();
 

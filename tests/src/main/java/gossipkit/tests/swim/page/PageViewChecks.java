@@ -7,9 +7,12 @@ import static gossipkit.swim.MemberState.SUSPECT;
 import static gossipkit.tests.swim.page.Expectations.expect;
 import static gossipkit.tests.swim.page.Scenes.play;
 import static gossipkit.tests.swim.page.Scenes.playQuietlyUnless;
+import static gossipkit.tests.swim.page.Scenes.playWithoutCompany;
 import static gossipkit.tests.swim.page.Steps.DEFAULTS;
 import static gossipkit.tests.swim.page.Steps.NODE1;
 import static gossipkit.tests.swim.page.Steps.expectInView;
+import static gossipkit.tests.swim.page.Steps.expectMerge;
+import static gossipkit.tests.swim.page.Steps.expectState;
 import static gossipkit.tests.swim.page.Steps.names;
 import static gossipkit.tests.swim.page.Steps.view;
 import static gossipkit.tests.swim.page.Steps.withoutExtras;
@@ -79,14 +82,14 @@ public class PageViewChecks {
             @ForAll @IntRange(min = 3, max = 30) int members, @ForAll MemberState stateOfNode3) {
         playQuietlyUnless(members < 10, 1, DEFAULTS, members, scene -> {
             expectSync(scene, scene.node2);
-            scene.hear(scene.node3.claim(stateOfNode3, 1));
+            scene.setUp(scene.node3.claim(stateOfNode3, 1));
 
             expectSync(scene, scene.peer(members + 1));
         });
     }
 
     /** A sender that has restarted makes a claim that loses against the old one. */
-    @Property(tries = 5)
+    @Property(tries = 6)
     @Check(rules = "J2")
     void theSyncGoesWhereTheRequestCameFrom(@ForAll Sender sender) {
         play(1, DEFAULTS, 3, scene -> expectSync(scene, sender.in(scene)));
@@ -111,11 +114,13 @@ public class PageViewChecks {
         });
     }
 
-    @Property(tries = 45)
+    /** That node2 can send a message does not make its old claim win. */
+    @Property(tries = 54)
     @Check(rules = "M1")
     void everyMessageIsMerged(@ForAll Kind message, @ForAll Sender sender) {
-        play(1, DEFAULTS, 3, scene -> {
+        playQuietlyUnless(sender == Sender.ALIVE, 1, DEFAULTS, 3, scene -> {
             Peer peer = sender.in(scene);
+            MemberState stateOfNode2 = scene.member.state(scene.node2).orElse(ALIVE);
             MemberUpdate[] claims = {scene.node2.alive(0), scene.node3.alive(1), scene.node4.alive(0)};
 
             // Answering a Ping is task 3, so the call may end at its TODO.
@@ -123,6 +128,7 @@ public class PageViewChecks {
 
             expectInView(scene, scene.node3.alive(1));
             expectInView(scene, scene.node4.alive(0));
+            Statement.MERGE.judge(() -> expectState(scene, scene.node2, stateOfNode2, "after its message"));
         });
     }
 
@@ -130,7 +136,7 @@ public class PageViewChecks {
     @Check(rules = "M4")
     void eachChangeOfStateIsReported(
             @ForAll boolean startsSuspect, @ForAll MemberState state, @ForAll @IntRange(max = 2) int incarnation) {
-        play(1, DEFAULTS, 1, scene -> {
+        playQuietlyUnless(incarnation == 1, 1, DEFAULTS, 1, scene -> {
             MemberUpdate first = scene.node3.claim(startsSuspect ? SUSPECT : ALIVE, 1);
             MemberUpdate second = scene.node3.claim(state, incarnation);
 
@@ -162,6 +168,12 @@ public class PageViewChecks {
         });
     }
 
+    @Property(tries = 12)
+    @Check(rules = "M1")
+    void aClaimIsMergedFromEachState(@ForAll MemberState state, @ForAll @IntRange(max = Past.NEWER) int incarnation) {
+        playWithoutCompany(1, DEFAULTS, 2, scene -> expectMerge(scene, state, incarnation, scene::hear));
+    }
+
     @Property(tries = 16)
     @Check(rules = "V1")
     void theQueriesReadTheView(@ForAll MemberState stateBefore, @ForAll MemberState state) {
@@ -172,12 +184,12 @@ public class PageViewChecks {
     }
 
     private static void expectSync(Scene scene, Peer sender) {
-        scene.watch((message, actions) -> actions.messages(Sync.class).forEach(sync -> expectView(scene, sync)));
+        scene.watch((message, actions) ->
+                actions.messages(Sync.class).forEach(sync -> Statement.SYNC.judge(() -> expectView(scene, sync))));
 
-        Kind.SYNC_REQUEST.expectUsualAnswer(
-                scene,
-                sender,
-                Kind.SYNC_REQUEST.send(scene, sender, sender.alive(0)).answer());
+        Actions answer = Kind.SYNC_REQUEST.send(scene, sender, sender.alive(0)).answer();
+
+        Statement.SYNC.judge(() -> Kind.SYNC_REQUEST.expectUsualAnswer(scene, sender, answer));
     }
 
     private static void expectView(Scene scene, Sync sync) {

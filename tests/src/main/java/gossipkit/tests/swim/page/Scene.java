@@ -1,8 +1,10 @@
 package gossipkit.tests.swim.page;
 
 import static gossipkit.tests.swim.page.Circumstance.DUPLICATES;
+import static gossipkit.tests.swim.page.Circumstance.METADATA;
 import static gossipkit.tests.swim.page.Circumstance.NAMES;
 import static gossipkit.tests.swim.page.Circumstance.OPEN_PROBE;
+import static gossipkit.tests.swim.page.Circumstance.REFUTATION;
 import static gossipkit.tests.swim.page.Circumstance.TICKS;
 import static gossipkit.tests.swim.page.Steps.MOMENT;
 
@@ -10,13 +12,21 @@ import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Gossip;
+import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.GossipMessage.Sync;
+import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.CheckStep;
 import gossipkit.tests.protocol.PendingTimers;
 import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.CrashBlame;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Tasks;
 import gossipkit.tests.swim.page.SceneLog.Cause;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -45,7 +55,11 @@ final class Scene {
     final Peer node2;
     final Peer node3;
     final Peer node4;
+    /** How many members node1 has begun among, itself included. */
+    final int members;
 
+    private final Variation variation;
+    private final CrashBlame blame;
     private final boolean hasDashes;
     private final Company company = new Company(this);
     private final Deque<SlowAck> slowAcks = new ArrayDeque<>();
@@ -57,18 +71,47 @@ final class Scene {
     private Optional<Pinged> lastProbe = Optional.empty();
     private Cause cause = Cause.PROPERTY;
     private boolean joinsSteps;
+    private boolean usesCarrier;
+    private boolean usesPast;
 
     /** A timer that stops at the TODO of a later task does nothing. */
-    Scene(int task, GossipConfig config, int members, Set<Circumstance> circumstances) {
-        this.circumstances = circumstances;
+    Scene(int task, GossipConfig config, int members, Variation variation, CrashBlame blame) {
+        this.members = members;
+        this.variation = variation;
+        this.blame = blame;
+        this.circumstances = variation.company();
         this.hasDashes = has(NAMES);
         this.node2 = peer(2);
         this.node3 = peer(3);
         this.node4 = peer(4);
-        this.member = SoloMember.start(config).forTask(task);
+        this.member = SoloMember.start(config).forTask(task).with(blame);
         if (members > 1) {
             member.learns(peers(2, members));
         }
+        if (has(REFUTATION)) {
+            aside(() -> handle(node2, Peer.gossip(member.accusation())));
+        }
+        if (has(METADATA)) {
+            aside(() -> watched(member.updateMetadata("rack", "7")));
+        }
+    }
+
+    /** Whether another kind of message would change the run so far. */
+    boolean usesCarrier() {
+        return usesCarrier;
+    }
+
+    /** Whether another past would change the run so far. */
+    boolean usesPast() {
+        return usesPast;
+    }
+
+    /** One more member, the next by number. It has each {@link Past} in turn, so the property must hold for all. */
+    Peer memberWithPast() {
+        usesPast = true;
+        Peer peer = peer(members + 1);
+        variation.past().giveTo(peer, this);
+        return peer;
     }
 
     boolean has(Circumstance circumstance) {
@@ -107,9 +150,19 @@ final class Scene {
         return peer.id().equals(node2.id()) ? node3 : node2;
     }
 
-    /** A Gossip from node2 brings those claims. */
+    /** A message from node2 brings those claims. It is of each kind in turn, so the property must hold for all. */
     Actions hear(MemberUpdate... claims) {
-        return receive(node2, Peer.gossip(claims));
+        return hearFrom(node2, claims);
+    }
+
+    Actions hearFrom(Peer sender, MemberUpdate... claims) {
+        usesCarrier = true;
+        return variation.carrier().send(this, sender, claims).answer();
+    }
+
+    /** A Gossip from node2 brings claims that only prepare what the property is about. */
+    void setUp(MemberUpdate... claims) {
+        receive(node2, Peer.gossip(claims));
     }
 
     Actions receive(Peer sender, GossipMessage message) {
@@ -220,7 +273,7 @@ final class Scene {
         GossipMessage full = company.amongClaims(message);
         keep(handle(sender, full));
         // Of a request that comes twice, a relay may serve only the copy.
-        if (has(DUPLICATES) && !(message instanceof GossipMessage.PingReq)) {
+        if (has(DUPLICATES) && !(message instanceof PingReq)) {
             aside(() -> handle(sender, full));
         }
     }
@@ -276,7 +329,15 @@ final class Scene {
     }
 
     private Actions handle(Peer sender, GossipMessage message) {
-        return watched(Optional.of(message), member.receive(sender, message));
+        return watched(Optional.of(message), blame.call(taskOf(message), () -> member.receive(sender, message)));
+    }
+
+    private int taskOf(GossipMessage message) {
+        return switch (message) {
+            case Gossip _, Sync _, SyncRequest _ -> 1;
+            case Ack ack when lastProbe.map(Pinged::seq).equals(Optional.of(ack.seq())) -> Tasks.SUSPICION;
+            case Ping _, PingReq _, Ack _ -> Tasks.PING_ACK;
+        };
     }
 
     private Actions watched(Actions actions) {

@@ -12,12 +12,16 @@ public enum Sender {
     SUSPECT,
     DEAD,
     UNKNOWN,
-    AT_A_NEW_ADDRESS;
+    AT_A_NEW_ADDRESS,
+    LEFT;
 
     /** Makes node1 believe that of a member, who is neither node3 nor node4. */
     Peer in(Scene scene) {
-        if (this == SUSPECT || this == DEAD) {
-            scene.hear(this == DEAD ? scene.node2.dead(0) : scene.node2.suspect(0));
+        switch (this) {
+            case SUSPECT -> scene.setUp(scene.node2.suspect(0));
+            case DEAD -> scene.setUp(scene.node2.dead(0));
+            case LEFT -> scene.setUp(scene.node2.left(0));
+            case ALIVE, UNKNOWN, AT_A_NEW_ADDRESS -> {}
         }
         return switch (this) {
             case UNKNOWN -> scene.peer(40);

@@ -2,15 +2,19 @@ package gossipkit.tests.swim.page;
 
 import static gossipkit.tests.swim.page.Expectations.expect;
 
+import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.CheckStep;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
@@ -20,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The settings and steps that the properties of the first page share. */
@@ -35,16 +40,42 @@ final class Steps {
     /** Long enough for a member that sends one claim in each period, and the most-sent one first. */
     private static final int SPREADING_PERIODS_PER_MEMBER = 20;
 
+    /** Two rounds among six members, since a newcomer may wait for the next round. */
+    private static final int TICKS_UNTIL_PING_MAX = 10;
+
     private Steps() {}
+
+    /** node1's entry in its own view. */
+    static MemberUpdate ownClaim(Scene scene) {
+        return Demands.demandPresent("V1.sorted-by-id", "node1 in its own view", scene.member.ownClaim());
+    }
 
     /** A claim about node1, which has no metadata. */
     static MemberUpdate aboutNode1(MemberState state, long incarnation) {
         return new MemberUpdate(NODE1.id(), state, incarnation, NODE1.address(), Map.of());
     }
 
-    /** The one Ping among the actions; the property fails if there is none, or more. */
-    static Pinged pingIn(Actions actions) {
-        return Pinged.in(actions, "P1.one-ping-per-tick");
+    /** The one Ping of a tick; the property fails if there is none, or more. */
+    static Pinged pingIn(Actions tick) {
+        return Pinged.in(tick, Statement.PING.id);
+    }
+
+    /** The one Ping that a PingReq from that peer causes; the property fails if there is none, or more. */
+    static Pinged relayedPing(Scene scene, Peer requester, PingReq request) {
+        return Pinged.in(scene.receive(requester, request), Statement.RELAY.id);
+    }
+
+    /** Ticks until that active member is pinged. All others answer at once. */
+    static void ticksUntilPinged(Scene scene, Peer member) {
+        for (int tick = 0; tick < TICKS_UNTIL_PING_MAX; tick++) {
+            Pinged ping = pingIn(scene.nextTick());
+            if (ping.target().equals(member)) {
+                return;
+            }
+            scene.answer(ping);
+        }
+        String none = "none in " + TICKS_UNTIL_PING_MAX + " ticks";
+        throw CheckStep.now().blame(new RuleBroken(Statement.PING.id, "a Ping to " + member, none));
     }
 
     static List<MemberUpdate> view(SoloMember member) {
@@ -82,9 +113,49 @@ final class Steps {
                 .toList();
     }
 
+    /** Fails unless the receiver gets that Ack. If there is one Ack, the failure names the field that differs. */
     static void expectAck(Actions actions, Peer receiver, Ack ack) {
+        if (actions.count(Ack.class) == 1) {
+            Ack sent = actions.messages(Ack.class).getFirst();
+            (ack.from().equals(NODE1.id()) ? Statement.ACK : Statement.RELAY).judge(() -> {
+                expect("the seq of the Ack", sent.seq()).isEqualTo(ack.seq());
+                expect("the field from of the Ack", sent.from()).isEqualTo(ack.from());
+            });
+            Statement.ADDRESS_OF_ACK.judge(() -> expect("the receivers of an Ack", actions.receivers(Ack.class))
+                    .isEqualTo(names(List.of(receiver))));
+        }
         expect("the Acks to " + Wording.receiver(receiver.address()), acksTo(receiver, actions))
                 .isEqualTo(List.of(ack));
+    }
+
+    /** For a change that the view shows: only its report can be wrong. */
+    static void expectReports(String what, List<MembershipChange> reports, List<MembershipChange> due) {
+        Statement.REPORT.judge(() -> expect(what, reports).isEqualTo(due));
+    }
+
+    /**
+     * Fails unless a claim about the {@link Scene#memberWithPast} is stored and reported if it wins, and otherwise changes
+     * nothing. The view tells what node1 believed before, since it need not have forgotten a dead member.
+     *
+     * @param arrival brings the claim
+     * @return the member
+     */
+    static Peer expectMerge(Scene scene, MemberState state, long incarnation, Function<MemberUpdate, Actions> arrival) {
+        Peer peer = scene.memberWithPast();
+        Optional<MemberUpdate> before = scene.member.belief(peer).map(Member::toUpdate);
+        MemberUpdate claim = peer.claim(state, incarnation);
+        MemberUpdate winner = before.filter(old -> !claim.supersedes(old)).orElse(claim);
+
+        Actions actions = arrival.apply(claim);
+
+        Statement.MERGE.judge(() -> expectInView(scene, winner));
+        Optional<MemberState> oldState = before.map(MemberUpdate::state);
+        if (oldState.equals(Optional.of(winner.state()))) {
+            expectReports("the reports", actions.changes(), List.of());
+        } else if (before.isPresent() || Active.is(state)) {
+            expectReports("the reports", actions.changes(), List.of(new MembershipChange(peer.id(), oldState, state)));
+        }
+        return peer;
     }
 
     /** Fails unless node1's view has that claim. */
@@ -150,7 +221,7 @@ final class Steps {
     static void expectPingsToOutlast(Scene scene, Runnable event) {
         Peer silent = pingIn(scene.nextTick()).target();
         Peer target = scene.otherThan(silent);
-        Pinged relayed = pingIn(scene.receive(scene.node4, scene.node4.pingReq(7, target)));
+        Pinged relayed = relayedPing(scene, scene.node4, scene.node4.pingReq(7, target));
 
         event.run();
 

@@ -4,6 +4,7 @@
  *
  * <p>A property demands only what both the page and the rules demand, and its {@code @Check} names that rule. It needs
  * only its own task and earlier ones. The code under test is node1. The property plays the other members, and time
- * passes only when the property says so. {@code Scenes} plays it in a quiet cluster, and in each {@code Circumstance}.
+ * passes only when the property says so. {@code Scenes} plays it in a quiet cluster, with each {@code Kind} of message
+ * and each {@code Past} of a member, and in each {@code Circumstance}.
  */
 package gossipkit.tests.swim.page;

@@ -303,13 +303,14 @@ public record CheckReport(
         return outcome == Outcome.PASSED;
     }
 
-    /** What failures of one group share: a rule, a line, a compile error, or that calls do not end. */
+    /** What failures of one group share: a rule, a statement, a line, a compile error, or that calls do not end. */
     Object cause() {
         Optional<Failure> failure = message.map(Message::failure);
         if (failure.isPresent() && (outcome == Outcome.TIMED_OUT || didNotRun())) {
             return outcome;
         }
         return failure.<Object>flatMap(Failure::rule)
+                .or(() -> failure.flatMap(Failure::clause))
                 .or(() -> failure.flatMap(Failure::place))
                 .or(() -> failure.flatMap(Failure::compileError))
                 .orElse(id);

@@ -3,6 +3,7 @@ package gossipkit.grading.core.result;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,8 @@ import java.util.function.UnaryOperator;
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
  * @param symptom whether the check has marked it as the symptom of a classic mistake
- * @param clause the id of the clause that is broken, or of its rule if it has no clauses
+ * @param clause the id of the clause that is broken, or of its rule if it has no clauses. A property of a first page may
+ *     cite the statement of another property, by the id of that one
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
  * @param rows how many rows of the check earn points all the same
@@ -148,10 +150,10 @@ public record Failure(
     }
 
     /** This failure for a learner who is not held to the rules, and so does not know their ids. */
-    Failure withoutRule() {
+    Failure withoutRule(Lab lab) {
         return with(copy -> {
             copy.rule = Optional.empty();
-            copy.clause = Optional.empty();
+            copy.clause = clause.filter(lab::isPageProperty);
         });
     }
 

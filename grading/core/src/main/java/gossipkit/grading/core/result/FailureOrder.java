@@ -33,6 +33,7 @@ final class FailureOrder {
             .thenComparing(Failed::isLongExample)
             .thenComparing(failed -> failed.check().history())
             .thenComparing(BY_TASK)
+            .thenComparing(failed -> !failed.isNamedForItsCause())
             .thenComparing(failed -> failed.check().diagram().isEmpty())
             .thenComparing(failed -> !failed.check().alone())
             .thenComparing(
@@ -50,6 +51,11 @@ final class FailureOrder {
             return check.message()
                     .map(message -> message.failure().calls())
                     .filter(calls -> calls > 0 && !check.quotesPage());
+        }
+
+        /** Several properties of a first page may cite one statement. One of them is about that statement alone. */
+        boolean isNamedForItsCause() {
+            return check.cause().equals(check.id());
         }
 
         /** Such a run stays long in the report, because the kit shrinks only histories. */

@@ -28,12 +28,15 @@ final class HintSelector {
                 || failure.flatMap(Failure::todo).isPresent()) {
             return List.of();
         }
-        List<String> ofException = failure.filter(any -> outcome == Outcome.CRASHED)
-                .flatMap(Failure::exception)
-                .map(ExceptionHints::of)
-                .orElse(List.of());
-        // A check's own series of hints replaces those of a clause, except for guarantees and timeouts.
-        if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
+        Optional<String> exception =
+                failure.filter(_ -> outcome == Outcome.CRASHED).flatMap(Failure::exception);
+        List<String> ofException = exception.map(ExceptionHints::of).orElse(List.of());
+        if (check.lab().statement(check.id()).isPresent()) {
+            // The hints of a first page are about a wrong result, so they would mislead after an exception.
+            if (exception.isEmpty() && outcome != Outcome.TIMED_OUT) {
+                return ofStatement(check, failure);
+            }
+        } else if (hasOwnSeries(check, outcome)) {
             return ofException.isEmpty() ? check.hints() : appendToFirst(check.hints(), ofException.get(0));
         }
         if (!ofException.isEmpty()) {
@@ -44,11 +47,22 @@ final class HintSelector {
             case TIMED_OUT -> TIMEOUT_HINTS;
             default ->
                 failure.flatMap(Failure::clause)
-                        .filter(any -> check.lab().statement(check.id()).isEmpty())
                         .flatMap(check.lab()::clause)
                         .map(clause -> withHintOfExample(clause, check))
                         .orElse(check.hints());
         };
+    }
+
+    private static List<String> ofStatement(CheckInfo check, Optional<Failure> failure) {
+        return failure.map(found -> Message.statementOf(check.lab(), check.id(), found)
+                        .map(Clause::hints)
+                        .orElse(List.of()))
+                .orElse(check.hints());
+    }
+
+    /** A check's own series of hints replaces those of a clause, except for guarantees and timeouts. */
+    private static boolean hasOwnSeries(CheckInfo check, Outcome outcome) {
+        return check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT;
     }
 
     /** An example test may have one hint about its special case, which is appended to the clause's first hint. */

@@ -41,10 +41,10 @@ public record Message(
                 .filter(one -> shows(one, check, failure))
                 .findFirst()
                 .map(ClassicMistake::toString);
-        Optional<String> statement = lab.statement(check).map(Clause::sentence);
-        if (statement.isPresent()) {
+        if (lab.statement(check).isPresent()) {
             // The failure of a shared check keeps its rule unseen: that tells classic mistakes and common causes.
-            Failure kept = lab.isPageProperty(check) ? failure.withoutRule() : failure;
+            Failure kept = lab.isPageProperty(check) ? failure.withoutRule(lab) : failure;
+            Optional<String> statement = statementOf(lab, check, failure).map(Clause::sentence);
             return new Message(Optional.empty(), kept, Optional.empty(), mistake, statement);
         }
         return new Message(
@@ -53,6 +53,20 @@ public record Message(
                 lab.guarantee(check).map(Guarantee::sentence),
                 mistake,
                 failure.clause().flatMap(lab::clause).map(Clause::sentence));
+    }
+
+    /**
+     * The words of the first page that fit a failure: those that it cites, or else those of its check. The determinism
+     * check has none for a failure that is not about determinism.
+     */
+    static Optional<Clause> statementOf(Lab lab, String check, Failure failure) {
+        boolean isBesideThePoint = lab.exercise()
+                .determinism()
+                .filter(named -> named.check().equals(check) && !failure.rule().equals(Optional.of(named.rule())))
+                .isPresent();
+        return isBesideThePoint
+                ? Optional.empty()
+                : failure.clause().flatMap(lab::statement).or(() -> lab.statement(check));
     }
 
     /** The same about the rule alone: without guarantee and classic mistake. */

@@ -77,12 +77,16 @@ class PageWordingTest {
                         .toList());
     }
 
-    /** The symptom of the check's classic mistake, or else a clause that has hints and endangers a guarantee. */
+    /** What the check is there to find, or else a clause that has hints and endangers a guarantee. */
     private static Failure ruleFailureOf(String id) {
         String clause = BY_PAGE.classicMistakes().stream()
                 .filter(mistake -> mistake.checks().contains(id))
                 .map(mistake -> mistake.rule().id())
                 .findFirst()
+                .or(() -> BY_PAGE.exercise()
+                        .determinism()
+                        .filter(named -> named.check().equals(id))
+                        .map(named -> named.rule()))
                 .orElse("G6.no-flood");
         return Failure.ofRule(clause, "one", "two", Optional.empty()).asSymptom();
     }
