@@ -78,6 +78,9 @@
 <dt>${origin.getKey()}</dt><dd>${origin.getValue()}</dd>
 @endfor
 </dl>
+@if(report.matrix().wholeLab().isPresent())
+<p>The figures below are those of the whole lab's reports, without your course's marking.</p>
+@endif
 <p>The ${MatrixText.NAMES_RULE}: ${report.matrix().firstFailures().toString()}.</p>
 @for(var result : report.matrix().misleading())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
@@ -97,7 +100,7 @@
 <dt>PIT</dt><dd>A tool that makes small automatic changes of the reference, and of the variants, which are other correct solutions.</dd>
 <dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed. If the course changes the marking, both are the course's with the first seed. The final mark is for work that is on time, with full points in the mark's other parts.</dd>
 <dt>record and cache</dt><dd>Results of earlier runs of the same code and checks. The record is in the lab's <span class="mono">mutants/failures</span>. The cache is on the machine that wrote this report.</dd>
-<dt>the matrix</dt><dd>■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to its change. The verdict says whether the mutant passes, unless that depends on guarantees that have not run on it.</dd>
+<dt>the matrix</dt><dd>■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to its change. The verdict says whether a learner with that bug passes. If your course lets a check fail at no cost, the checks are those of your course, and only a failure that costs something is marked. A guarantee is marked only where nothing else is.</dd>
 </dl>
 </div>
 `)

@@ -36,7 +36,7 @@
 PIT is a tool that generates more mutants. To see which of them survive, add <code>--with-pit</code>. In a checkout, you can also run <code>mvn -Pmutation verify</code> first.</p>
 @endif
 @for(MutantResult result : page.report().survivors())
-<p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)@if(!result.killedBy().isEmpty()) <span class="soft">${Survivor.failsAtNoCost(result.killedBy())}</span>@endif</p>
+<p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)@if(!result.failsAtNoCost().isEmpty()) <span class="soft">${Survivor.failsAtNoCost(result.failsAtNoCost())}</span>@endif</p>
 @endfor
 @if(pit.openSurvivors() > 0)
 <p><strong>If a mutant of PIT breaks a rule,</strong> ${Survivor.remedy(page.report().lab())}

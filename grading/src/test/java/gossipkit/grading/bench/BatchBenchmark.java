@@ -34,7 +34,7 @@ class BatchBenchmark {
     @Test
     void time() throws Exception {
         List<Launcher> kits = Launcher.all();
-        List<String> mutants = KnownMutants.forOwnTests(Swim.LAB, new KnownMutants(KitFolder.find()).list()).stream()
+        List<String> mutants = KnownMutants.ofGradedTasks(Swim.LAB, new KnownMutants(KitFolder.find()).list()).stream()
                 .limit(Sizes.SUBMISSIONS)
                 .map(KnownMutant::argument)
                 .toList();

@@ -34,7 +34,7 @@ class MavenBenchmark {
     void time(String rules) throws Exception {
         Path course = folder.resolve("course");
         OutputFolder.writeFile(course.resolve("course.yaml"), "labs: {swim: {rules: " + rules + "}}\n");
-        List<String> mutants = KnownMutants.forOwnTests(Swim.LAB, new KnownMutants(KitFolder.find()).list()).stream()
+        List<String> mutants = KnownMutants.ofGradedTasks(Swim.LAB, new KnownMutants(KitFolder.find()).list()).stream()
                 .limit(Sizes.SUBMISSIONS)
                 .map(KnownMutant::argument)
                 .toList();

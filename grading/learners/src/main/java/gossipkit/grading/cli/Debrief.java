@@ -2,7 +2,6 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Experiments;
@@ -22,9 +21,7 @@ record Debrief(Lab lab) {
     String pointer(KitFolder kit, GradeReport report) {
         boolean finished = report.passed() && report.hasFullScore();
         // The experiments may call the code of any task.
-        boolean hasAllTasks = lab.exercise().items().size()
-                == Labs.whole(lab.id()).exercise().items().size();
-        return finished && hasAllTasks && Files.exists(kit.root().resolve(page()))
+        return finished && lab.hasAllTasks() && Files.exists(kit.root().resolve(page()))
                 ? "\n  All points. Next: experiments with your code, and a quiz, in " + page() + "\n"
                 : "";
     }

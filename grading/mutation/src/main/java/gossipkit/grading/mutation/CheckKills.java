@@ -1,7 +1,6 @@
 package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.grading.core.result.CheckReport;
 import java.util.List;
 
 /**
@@ -14,13 +13,13 @@ import java.util.List;
  */
 public record CheckKills(String check, List<String> rules, List<String> kills, List<String> alone) {
 
-    static CheckKills of(CheckReport check, List<MutantResult> mutants) {
+    static CheckKills of(String check, List<Rule> rules, List<MutantResult> mutants) {
         List<MutantResult> killed = mutants.stream()
-                .filter(result -> result.killedBy().contains(check.id()))
+                .filter(result -> result.killedBy().contains(check))
                 .toList();
         return new CheckKills(
-                check.id(),
-                check.rules().stream().map(Rule::id).toList(),
+                check,
+                rules.stream().map(Rule::id).toList(),
                 killed.stream().map(result -> result.mutant().id()).toList(),
                 killed.stream()
                         .filter(result -> result.killedBy().size() == 1)

@@ -2,7 +2,6 @@ package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +33,7 @@ public final class ClassicMutants {
     /** Of the classic mistakes whose checks the mutant fails, the one that best matches its rule and its task. */
     static Optional<ClassicMistake> mistakeOf(MutantResult result) {
         KnownMutant mutant = result.mutant();
-        return Labs.whole(mutant.lab().id()).classicMistakes().stream()
+        return mutant.lab().allClassicMistakes().stream()
                 .filter(mistake -> failsCheckOf(mistake, result))
                 .filter(mistake -> sharesTask(mistake, mutant) || breaksRuleOf(mistake, mutant))
                 .max(Comparator.comparing((ClassicMistake mistake) -> breaksRuleOf(mistake, mutant))

@@ -60,6 +60,22 @@ public record CourseMarking(CheckCatalogue graded) {
                                 !task.points().equals(Points.of(task.item().points())));
     }
 
+    /**
+     * The ids of the course's checks whose failure costs points or the pass, in the catalogue's order. Guarantees are
+     * named only if no task's check is, since they need not have run then.
+     */
+    List<String> killersIn(MutantFailures outcomes) {
+        List<String> ofTasks = costingAmong(graded.checks(), outcomes);
+        return ofTasks.isEmpty() ? costingAmong(guaranteesOf(graded), outcomes) : ofTasks;
+    }
+
+    private List<String> costingAmong(List<CheckInfo> checks, MutantFailures outcomes) {
+        return checks.stream()
+                .filter(check -> outcomes.fails(check) && costs(outcomes.only(List.of(check))))
+                .map(CheckInfo::id)
+                .toList();
+    }
+
     /** @param tasks the ids of the tasks that the mutant concerns */
     MutantResult.Status statusOf(List<MutantFailures> bySeed, List<String> tasks) {
         if (bySeed.stream().allMatch(this::costs)) {

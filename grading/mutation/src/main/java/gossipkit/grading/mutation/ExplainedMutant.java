@@ -39,6 +39,7 @@ public record ExplainedMutant(MutantResult result, Points points, MutantVerdict 
     public String killerText() {
         return verdict.killer()
                 .map(killer -> killer.check().id())
+                .or(() -> result.killedBy().stream().findFirst())
                 .orElse(
                         result.status() == MutantResult.Status.KILLED
                                 ? "other checks with each seed"

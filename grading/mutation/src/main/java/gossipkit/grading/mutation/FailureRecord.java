@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The committed file with the checks that each mutant of a lab fails with seed 1. A mutant's line has its id, a
- * checksum, its failed checks with their rules, and its first failure. The line becomes stale if it is edited, or if
+ * checksum, its failed checks with their rules, the outcomes of the guarantees that decide the pass, and its first failure. The line becomes stale if it is edited, or if
  * the code of the checks, the mutant or the reference changes, or {@code lab.yaml} apart from texts and points. It
  * survives changes of the grader.
  */
@@ -25,7 +25,7 @@ public final class FailureRecord {
     public static final long SEED = 1;
 
     private static final String COMMENT = """
-            # The checks that each mutant fails with seed %d, and the first failure of its report.
+            # The checks that each mutant fails with seed %d, its guarantees, and the first failure of its report.
             # Written by "%s". Do not edit it.
             """;
 
@@ -54,7 +54,15 @@ public final class FailureRecord {
 
     /** The mutants that have no line, or an outdated one. */
     public List<KnownMutant> missing(List<KnownMutant> mutants) {
-        return mutants.stream().filter(mutant -> find(mutant).isEmpty()).toList();
+        return mutants.stream()
+                .filter(mutant -> find(mutant)
+                        .filter(found -> found.missing(guarantees()).isEmpty())
+                        .isEmpty())
+                .toList();
+    }
+
+    private List<CheckInfo> guarantees() {
+        return CourseMarking.guaranteesOf(run.catalogue());
     }
 
     /** Grades the mutants that lack a current line and returns their count. Drops unlisted mutants. Can be resumed. */
@@ -62,14 +70,23 @@ public final class FailureRecord {
         store.retain(mutants.stream().map(KnownMutant::id).toList());
         List<KnownMutant> missing = missing(mutants);
         MutantQueue queue = new MutantQueue(run, progress);
-        missing.forEach(mutant -> queue.add(
-                MutantJob.Kind.GRADE,
-                mutant,
-                SEED,
-                List.of(),
-                found -> store.put(mutant.id(), run.codeHash(mutant), found)));
+        missing.stream()
+                .filter(mutant -> find(mutant).isEmpty())
+                .forEach(mutant ->
+                        queue.add(MutantJob.Kind.GRADE, mutant, SEED, List.of(), found -> add(mutant, found)));
+        queue.drain();
+        missing(missing)
+                .forEach(mutant ->
+                        queue.add(MutantJob.Kind.EACH_CHECK, mutant, SEED, guarantees(), found -> add(mutant, found)));
         queue.drain();
         return missing.size();
+    }
+
+    private void add(KnownMutant mutant, MutantFailures found) {
+        store.put(
+                mutant.id(),
+                run.codeHash(mutant),
+                find(mutant).orElse(MutantFailures.NONE).plus(found));
     }
 
     public Optional<MutantFailures> find(KnownMutant mutant) {

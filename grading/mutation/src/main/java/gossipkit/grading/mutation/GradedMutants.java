@@ -7,13 +7,10 @@ import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
@@ -36,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the mutants by which learners' tests are graded. In an imported lab, no visible test
+ * Chooses the mutants by which learners' tests are graded, among those that count in the course. In an imported lab, no visible test
  * may kill the mutant, since learners could copy that test. A hidden test must kill it, or it might be correct code.
  */
 public record GradedMutants(KitFolder kit, Lab lab) {
@@ -48,18 +45,19 @@ public record GradedMutants(KitFolder kit, Lab lab) {
 
     /** The mutants that count, in catalogue order. Runs the checks on mutants that have no cached result. */
     public Stream<KnownMutant> stream() {
-        Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
+        Stream<KnownMutant> all = course().mutants().stream();
         if (!lab.isImported()) {
             return all.filter(mutant -> !isOfCourse(mutant) || !isCaughtOnlyByLimits(mutant));
         }
-        CheckCatalogue catalogue = catalogue();
+        MutantRun run = course().run();
+        CheckCatalogue catalogue = run.catalogue();
         List<CheckInfo> visible =
                 catalogue.checks().stream().filter(check -> !check.hidden()).toList();
         List<CheckInfo> hidden = hiddenIn(catalogue);
         if (hidden.isEmpty()) {
             return Stream.empty();
         }
-        OutcomeStore record = recordOf(catalogue);
+        OutcomeStore record = course().cacheOf(run);
         Stream<KnownMutant> onlyHidden =
                 all.filter(mutant -> record.failed(mutant, visible).isEmpty()
                         && !record.failed(mutant, hidden).isEmpty());
@@ -77,10 +75,11 @@ public record GradedMutants(KitFolder kit, Lab lab) {
 
     /** Learners cannot kill a mutant that only exceeds a limit, since a hanging test is no kill. */
     private boolean isCaughtOnlyByLimits(KnownMutant mutant) {
-        CheckCatalogue catalogue = catalogue();
-        MutantFailures found = new FailureRecord(kit.failures(catalogue.lab()), runOf(catalogue))
+        MutantRun run = course().run();
+        MutantFailures found = new FailureRecord(kit.failures(lab), run)
                 .find(mutant)
-                .orElseGet(() -> recordOf(catalogue).of(mutant, catalogue.base()));
+                .orElseGet(
+                        () -> course().cacheOf(run).of(mutant, run.catalogue().base()));
         return found.failed().isEmpty() && !found.killers().isEmpty();
     }
 
@@ -89,8 +88,9 @@ public record GradedMutants(KitFolder kit, Lab lab) {
      * that throw or loop under the teacher's tests.
      */
     public double shareOfBareCalls() {
-        CheckCatalogue catalogue = catalogue();
-        OutcomeStore record = recordOf(catalogue);
+        MutantRun run = course().run();
+        CheckCatalogue catalogue = run.catalogue();
+        OutcomeStore record = course().cacheOf(run);
         Predicate<KnownMutant> isKilledByAnyCall = mutant -> mutant.title().matches(".* becomes .*return null;.*")
                 || !record.of(mutant, hiddenIn(catalogue))
                         .idsWith(Outcome.CRASHED, Outcome.TIMED_OUT)
@@ -101,24 +101,14 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 .orElse(0);
     }
 
-    /** Includes the tasks that the course drops, since learners still get their tests. */
-    private CheckCatalogue catalogue() {
-        return CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
+    private CourseLab course() {
+        return new CourseLab(kit, lab);
     }
 
     private List<CheckInfo> hiddenIn(CheckCatalogue catalogue) {
         return catalogue.checks().stream()
                 .filter(check -> check.hidden() && !lab.terms().dropsCheck(check.id()))
                 .toList();
-    }
-
-    private OutcomeStore recordOf(CheckCatalogue catalogue) {
-        return new OutcomeStore(ResultStore.inCache(kit, lab, "graded mutants"), runOf(catalogue), FailureRecord.SEED);
-    }
-
-    private MutantRun runOf(CheckCatalogue catalogue) {
-        return new MutantRun(
-                new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
     }
 
     private KnownMutant withDiffAsTitle(KnownMutant mutant) {
@@ -164,7 +154,8 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     private PublicMutants published(Stream<KnownMutant> mutants, boolean withVariants) {
         SortedMap<String, SortedMap<String, String>> variants = new TreeMap<>();
         if (withVariants) {
-            Samples.right(lab, kit).stream().skip(1).forEach(variant -> variants.put(variant.name(), variant.files()));
+            new CourseLab(kit, lab)
+                    .solutions().stream().skip(1).forEach(variant -> variants.put(variant.name(), variant.files()));
         }
         return new PublicMutants(
                 reference(),

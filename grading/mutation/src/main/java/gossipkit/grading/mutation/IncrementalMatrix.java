@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -64,12 +66,30 @@ public final class IncrementalMatrix {
         return results();
     }
 
+    /** As {@link #complete}, and then runs the guarantees on each mutant whose pass depends on them. */
+    public List<MutantResult> completeWithPasses(Progress progress) {
+        Set<KnownMutant> open = complete(progress).stream()
+                .filter(result -> result.passes().isEmpty())
+                .map(MutantResult::mutant)
+                .collect(Collectors.toSet());
+        decidePasses(CourseMarking.guaranteesOf(run.catalogue()), open::contains, progress);
+        return results();
+    }
+
     /** Runs those guarantees on each mutant that needs them, with each seed. */
     void runGuarantees(List<CheckInfo> guarantees, Predicate<KnownMutant> needsThem, Progress progress) {
+        runOn(row -> needsThem.test(row.mutant), guarantees, progress);
+    }
+
+    /** As {@link #runGuarantees}, but only with the first seed, whose verdict a report shows. */
+    void decidePasses(List<CheckInfo> guarantees, Predicate<KnownMutant> needsThem, Progress progress) {
+        long first = run.seeds().getFirst();
+        runOn(row -> row.seed == first && needsThem.test(row.mutant), guarantees, progress);
+    }
+
+    private void runOn(Predicate<Row> chosen, List<CheckInfo> checks, Progress progress) {
         MutantQueue queue = new MutantQueue(run, progress);
-        rows.stream()
-                .filter(row -> needsThem.test(row.mutant))
-                .forEach(row -> row.queue(queue, Kind.EACH_CHECK, row.known.missing(guarantees)));
+        rows.stream().filter(chosen).forEach(row -> row.queue(queue, Kind.EACH_CHECK, row.known.missing(checks)));
         queue.drain();
     }
 

@@ -24,9 +24,9 @@ public record KillMatrix(
         mutants = reference.allFailures().isEmpty() ? mutants : List.of();
     }
 
-    /** The same matrix with the results under a course's marking. */
-    public KillMatrix marked(List<MutantResult> inCourse) {
-        return new KillMatrix(seed, seeds, reference, inCourse, Optional.of(score()));
+    /** The same matrix under a course's marking. The checks of the reference's grade there are its columns. */
+    public KillMatrix marked(GradeReport referenceInCourse, List<MutantResult> inCourse) {
+        return new KillMatrix(seed, seeds, referenceInCourse, inCourse, Optional.of(score()));
     }
 
     /** The ids of the checks that the reference does not pass. */
@@ -142,12 +142,15 @@ public record KillMatrix(
         return withRule().filter(result -> !result.leadsToItsRule()).toList();
     }
 
-    /** What each check is good for, in the catalogue's order. */
+    /** What each check is good for, in the catalogue's order. The guarantees that are killers come last. */
     public List<CheckKills> checks() {
-        return reference.allItems().stream()
+        Stream<CheckKills> ofTasks = reference.allItems().stream()
                 .flatMap(item -> item.checks().stream())
-                .map(check -> CheckKills.of(check, mutants))
-                .toList();
+                .map(check -> CheckKills.of(check.id(), check.rules(), mutants));
+        Stream<CheckKills> ofGuarantees = reference.lab().guarantees().stream()
+                .map(guarantee -> CheckKills.of(guarantee.check(), List.of(), mutants))
+                .filter(guarantee -> !guarantee.kills().isEmpty());
+        return Stream.concat(ofTasks, ofGuarantees).toList();
     }
 
     /**

@@ -23,6 +23,7 @@ public final class MarkedMatrix {
     private final CourseMarking marking;
     private final List<KnownMutant> mutants;
     private final IncrementalMatrix whole;
+    private final Function<Lab, MutantRun> runs;
 
     /** The page's properties, which a whole lab's grade does not run. They say nothing of the bonus. */
     private final Optional<IncrementalMatrix> page;
@@ -33,10 +34,17 @@ public final class MarkedMatrix {
         this.marking = marking;
         this.mutants = mutants;
         this.whole = whole;
+        this.runs = runs;
         this.page = Optional.of(Labs.wholeInMarkingOf(marking.lab()))
                 .filter(lab -> lab.marking() == Marking.PAGE)
                 .map(runs)
                 .map(run -> new IncrementalMatrix(run.kit(), run, KnownMutants.ofBase(mutants)));
+    }
+
+    /** With a matrix of the whole lab that has what the record and the cache have. */
+    public static MarkedMatrix of(CourseMarking marking, List<KnownMutant> mutants, Function<Lab, MutantRun> runs) {
+        MutantRun run = runs.apply(Labs.whole(marking.lab().id()));
+        return new MarkedMatrix(marking, new IncrementalMatrix(run.kit(), run, mutants), mutants, runs);
     }
 
     public boolean hasFreeChecks() {
@@ -49,24 +57,42 @@ public final class MarkedMatrix {
         if (hasFreeChecks()) {
             runGuarantees(mutant -> !outcomesOf(mutant).stream().allMatch(marking::costs), progress);
         }
+        whole.decidePasses(
+                CourseMarking.guaranteesOf(marking.graded()),
+                mutant -> inCourse(mutant).passes().isEmpty(),
+                progress);
         return results.stream().map(this::marked).toList();
+    }
+
+    /** Runs the checks that the course's reports name. */
+    public MutantRun run() {
+        return runs.apply(marking.lab());
     }
 
     private MutantResult marked(MutantResult result) {
         KnownMutant mutant = result.mutant();
         List<MutantFailures> outcomes = outcomesOf(mutant);
-        Status status = result.status();
-        if (hasFreeChecks() && status != Status.NOT_COMPILED) {
-            status = marking.statusOf(outcomes, List.of(mutant.declared()));
+        if (!hasFreeChecks() || result.status() == Status.NOT_COMPILED) {
+            return result.marked(inCourse(mutant), result.status(), result.killedBy());
         }
-        return result.marked(MutantResult.of(mutant, outcomes, marking.graded()), status);
+        List<String> killers = new ArrayList<>(marking.killersIn(outcomes.getFirst()));
+        outcomes.stream().skip(1).map(marking::killersIn).forEach(killers::retainAll);
+        return result.marked(inCourse(mutant), marking.statusOf(outcomes, List.of(mutant.declared())), killers);
     }
 
-    /** That mutant with what it gets in the course, with the first seed. */
+    private MutantResult inCourse(KnownMutant mutant) {
+        return MutantResult.of(mutant, outcomesOf(mutant), marking.graded());
+    }
+
+    /** That mutant with what it gets in the course, with the first seed. Call it after {@link #of(List, Progress)}. */
     public ExplainedMutant explained(ExplainedMutant classic, Progress progress) {
         KnownMutant mutant = classic.result().mutant();
-        Supplier<GradeReport> grade = () -> outcomesOf(mutant).get(0).grade(marking.graded());
-        runGuarantees(other -> other.equals(mutant) && grade.get().works(), progress);
+        Supplier<GradeReport> grade = () -> outcomesOf(mutant).getFirst().grade(marking.graded());
+        // With full points in the mark's other parts, code below the pass mark may pass.
+        whole.decidePasses(
+                CourseMarking.guaranteesOf(marking.graded()),
+                other -> other.equals(mutant) && grade.get().works(),
+                progress);
         return classic.with(grade.get());
     }
 
@@ -88,7 +114,7 @@ public final class MarkedMatrix {
     public Optional<Score> losingPoints() {
         Points full = Points.of(marking.lab().exercise().points());
         List<Points> scores = mutants.stream()
-                .map(mutant -> MutantResult.of(mutant, outcomesOf(mutant), marking.graded()))
+                .map(this::inCourse)
                 .filter(result -> result.status() != Status.NOT_COMPILED)
                 .map(MutantResult::score)
                 .toList();

@@ -96,6 +96,10 @@ public record MutantFailures(
         return idsWith(Outcome.FAILED, Outcome.CRASHED);
     }
 
+    boolean fails(CheckInfo check) {
+        return outcome(check.id()) != Outcome.PASSED;
+    }
+
     List<String> idsWith(Outcome... outcomes) {
         return checks.keySet().stream()
                 .filter(id -> !CheckInfo.taskOf(id).equals(Item.GUARANTEES.id()))

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * What became of one mutant, over all seeds.
@@ -25,7 +26,9 @@ import java.util.function.BinaryOperator;
  * @param score the best score that it got with any seed
  * @param bonus the best bonus that it got with any seed; only of mutants of the bonus
  * @param lost the items that it lost points at with some seed, in their order, and the most that it lost there
- * @param killedBy the ids of the checks that failed with every seed, in the catalogue's order
+ * @param killedBy the ids of the checks that failed with every seed, in the catalogue's order. In a course, only those
+ *     whose failure costs points or the pass
+ * @param failsAtNoCost the course's other checks that failed with every seed
  * @param first the first failure of its report with the first seed, if it has one
  */
 public record MutantResult(
@@ -36,6 +39,7 @@ public record MutantResult(
         Optional<Points> bonus,
         Map<Item, Points> lost,
         List<String> killedBy,
+        List<String> failsAtNoCost,
         Optional<FirstFailure> first) {
 
     /** Copies the collections. */
@@ -54,6 +58,7 @@ public record MutantResult(
                     Points.ZERO,
                     Optional.empty(),
                     Map.of(),
+                    List.of(),
                     List.of(),
                     Optional.empty());
         }
@@ -84,19 +89,40 @@ public record MutantResult(
                 bonus,
                 lost,
                 killers,
+                List.of(),
                 runs.get(0).first());
     }
 
-    /** This result with the points and the pass of another marking, and its status there. */
-    MutantResult marked(MutantResult inCourse, Status other) {
+    /** This result with the points and the pass of another marking, and its status and killers there. */
+    MutantResult marked(MutantResult inCourse, Status other, List<String> killers) {
+        List<String> free = inCourse.killedBy.stream()
+                .filter(check -> !killers.contains(check))
+                .toList();
         return new MutantResult(
-                mutant, other, inCourse.passes, inCourse.score, inCourse.bonus, inCourse.lost, killedBy, first);
+                mutant, other, inCourse.passes, inCourse.score, inCourse.bonus, inCourse.lost, killers, free, first);
     }
 
     /** For a column beside the score, such as {@code killed, not passed}. */
     public String verdict() {
         return status.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (costsOnlyBonus() ? " in the bonus only" : "")
                 + passes.map(passed -> passed ? ", passed" : ", not passed").orElse("");
+    }
+
+    private boolean costsOnlyBonus() {
+        return status == Status.KILLED
+                && !lost.isEmpty()
+                && lost.keySet().stream().allMatch(Item::bonus);
+    }
+
+    /** The points that it loses, such as {@code 2.5 in leave, 10.0 in the bonus task auto_tune}. */
+    public String costText() {
+        return lost.isEmpty()
+                ? "no points"
+                : lost.entrySet().stream()
+                        .map(loss -> loss.getValue() + " in " + (loss.getKey().bonus() ? "the bonus task " : "")
+                                + loss.getKey().id())
+                        .collect(Collectors.joining(", "));
     }
 
     private static Points best(List<List<ItemReport>> grades, boolean ofBonus) {

@@ -46,7 +46,7 @@ record PitMarking(CourseMarking marking, CheckCatalogue whole, CheckCatalogue ch
         return MutantFailures.of(mutation.killedBy().stream(), Outcome.FAILED).plus(mutation.outcomes());
     }
 
-    /** A decided mutant with its status in the course, and with all its known killers. */
+    /** A decided mutant with its status in the course, and with its known killers there. A survivor keeps the checks that it fails. */
     PitMutation marked(PitMutation mutation) {
         MutantFailures known = knownOf(mutation);
         List<String> concerned = Stream.concat(known.killers().stream(), mutation.coveredBy().stream())
@@ -54,8 +54,9 @@ record PitMarking(CourseMarking marking, CheckCatalogue whole, CheckCatalogue ch
         MutantResult.Status status = marking.statusOf(
                 List.of(known), concerned.stream().map(CheckInfo::taskOf).toList());
         boolean isSame = status == (mutation.survived() ? MutantResult.Status.SURVIVED : MutantResult.Status.KILLED);
+        List<String> killers = status == MutantResult.Status.KILLED ? marking.killersIn(known) : known.killers();
         return mutation.leavesDenominator()
                 ? mutation
-                : mutation.with(isSame ? mutation.status() : status.name(), known.killers(), mutation.witness());
+                : mutation.with(isSame ? mutation.status() : status.name(), killers, mutation.witness());
     }
 }

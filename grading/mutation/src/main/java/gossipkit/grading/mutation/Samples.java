@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Implementations of a lab that were written to try its checks on. */
 public final class Samples {
@@ -32,16 +31,6 @@ public final class Samples {
     /** Right ones, as unlike the reference as the rules permit. */
     public static List<SubjectSources> variants(Lab lab, KitFolder kit, Subjects subjects) {
         return in(lab, kit.variants(lab), subjects);
-    }
-
-    /** The reference and its variants, named for a reader. */
-    public static List<SubjectSources> right(Lab lab, KitFolder kit) {
-        Subjects subjects = new Subjects(kit);
-        SubjectSources reference = Ungradable.orFault(() -> subjects.find(lab, kit.solution(lab)));
-        Stream<SubjectSources> variants =
-                variants(lab, kit, subjects).stream().map(variant -> variant.named("the variant " + variant.name()));
-        return Stream.concat(Stream.of(reference.named("the reference")), variants)
-                .toList();
     }
 
     private static List<SubjectSources> in(Lab lab, Path samples, Subjects subjects) {

@@ -60,6 +60,7 @@ class ClassicMutantsTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(killers),
+                List.of(),
                 Optional.empty());
     }
 }

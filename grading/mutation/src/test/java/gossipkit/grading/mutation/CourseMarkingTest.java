@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -62,6 +63,18 @@ class CourseMarkingTest {
 
         assumeTrue(score.isPresent(), "the record is stale: run grading/kit mutants --record");
         assertThat(score).contains(new Score(losing, 107));
+    }
+
+    @Test
+    @Tag("ci")
+    void eachMutantOfAShortLabCitesASentenceOfItsPage() {
+        Lab lab = CourseLabs.of("swim", "rules: page");
+
+        assertThat(new CourseLab(kit.kit(), lab).mutants())
+                .noneMatch(mutant -> mutant.id().equals("a-null-seed-is-skipped"))
+                .map(KnownMutant::rule)
+                .hasSizeGreaterThan(90)
+                .allMatch(check -> lab.statement(check).isPresent());
     }
 
     @Test
@@ -127,6 +140,8 @@ class CourseMarkingTest {
                 all.stream().filter(mutant -> all.indexOf(mutant) % step == 0).toList();
         IncrementalMatrix whole = matrixOf(lab, mutants);
         List<MutantResult> results = marked(lab, whole, mutants).of(whole.complete(Progress.NONE), Progress.NONE);
+        List<String> forTests = new CourseLab(kit.kit(), lab)
+                .mutants().stream().map(KnownMutant::id).toList();
         for (MutantResult result : results) {
             try (LoadedSubject mutant = kit.subjects().load(result.mutant().argument())) {
                 GradeReport grade = kit.outcomes(lab).grade(mutant, 1, Optional.empty());
@@ -138,9 +153,18 @@ class CourseMarkingTest {
                 assertThat(result.status() == Status.KILLED)
                         .as(result.mutant().id())
                         .isEqualTo(loses);
-                result.passes()
-                        .ifPresent(passes ->
-                                assertThat(passes).as(result.mutant().id()).isEqualTo(grade.passed()));
+                assertThat(result.passes()).as(result.mutant().id()).contains(grade.passed());
+                assertThat(result.killedBy().isEmpty()).as(result.mutant().id()).isNotEqualTo(loses);
+                assertThat(result.killedBy())
+                        .filteredOn(check -> lab.guarantee(check).isEmpty())
+                        .isSubsetOf(grade.allFailures().stream()
+                                .map(CheckReport::id)
+                                .toList());
+                if (!result.mutant().bonus()) {
+                    assertThat(forTests.contains(result.mutant().id()))
+                            .as(result.mutant().id())
+                            .isEqualTo(loses);
+                }
             }
         }
         return results.stream().map(MutantResult::status).toList();

@@ -41,6 +41,7 @@ class KillMatrixTest {
                     Optional.empty(),
                     Map.of(Swim.item("leave"), new Points(7), Swim.item("ping_ack"), Points.of(10)),
                     List.of("ping_ack.ping-is-answered-with-an-ack"),
+                    List.of(),
                     Optional.empty())),
             Optional.empty());
 
@@ -86,6 +87,7 @@ class KillMatrixTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(),
+                List.of(),
                 Optional.of(first));
     }
 
@@ -112,6 +114,7 @@ class KillMatrixTest {
                 Optional.of(new Points(875)),
                 Map.of(lost, new Points(125)),
                 List.of("anti_entropy.asks"),
+                List.of(),
                 Optional.empty());
     }
 

@@ -82,6 +82,7 @@ public final class SmallReport {
                 Optional.empty(),
                 Map.of(Swim.item("ping_ack"), Points.of(10)),
                 killers,
+                List.of(),
                 Optional.empty());
         MutantResult second = new MutantResult(
                 new KnownMutant(
@@ -92,6 +93,7 @@ public final class SmallReport {
                 Optional.empty(),
                 Map.of(),
                 other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of(),
+                List.of(),
                 Optional.empty());
         KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second), Optional.empty());
         return new InstructorReport(

@@ -282,6 +282,44 @@ class ModuleRulesTest {
                 .check(kit);
     }
 
+    /** All others work on the lab as its course sets it: see ARCHITECTURE.md. Nothing is added to this list. */
+    @ArchTest
+    static void onlyTheseAskForTheWholeLab(JavaClasses kit) {
+        Pattern whole = Pattern.compile("(Labs|WhichLab)\\.(whole|allWhole|wholeInMarkingOf)\\(");
+        Stream<String> asking = kit.stream()
+                // These derive a course's lab, describe how it differs, or judge the kit's own checks.
+                .filter(not(resideInAnyPackage("..core.lab", "..authoring", "..mutation..", "..review", "..card")))
+                .filter(type -> type.getCodeUnitAccessesFromSelf().stream()
+                        .anyMatch(call ->
+                                whole.matcher(call.getTarget().getFullName()).find()))
+                .map(type -> ClassFiles.simpleName(ClassFiles.topLevel(type.getName())));
+
+        assertThat(asking)
+                .containsOnly(
+                        // Commands that judge the checks, and their option.
+                        "LabCommand",
+                        "MutantsCommand",
+                        "PackCommand",
+                        "PitCommand",
+                        "ReportCommand",
+                        "SoakCommand",
+                        "VerifyCommand",
+                        "Options",
+                        // They compare the course's lab with the kit's.
+                        "CourseInstructions",
+                        "Fingerprint",
+                        "ReferenceGuard",
+                        "UnjudgedRuleFinder",
+                        // They keep what a course drops out of a handout.
+                        "KitSecrets",
+                        "PublicProject",
+                        // Processes that get the course's settings in a message.
+                        "CompilerHost",
+                        "GradeRequest",
+                        // A fix must mend its bug in the dropped tasks too.
+                        "HuntCommand");
+    }
+
     /** Nothing is added to this list. Ask the lab for the fact that you need, or use a seam: see ARCHITECTURE.md. */
     @ArchTest
     static void onlyTheseClassesAskForTheKindOfALab(JavaClasses kit) {

@@ -17,6 +17,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.tests.RunState;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class GuaranteesTest {
     @MethodSource("labs")
     @Tag("weekly")
     void theyHoldForEachCorrectClassWithEverySeed(Lab lab) throws Ungradable {
-        for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
+        for (SubjectSources correct : new CourseLab(subjects.kit(), lab).solutions()) {
             assertPassesWithEverySeed(correct, check -> true);
         }
     }

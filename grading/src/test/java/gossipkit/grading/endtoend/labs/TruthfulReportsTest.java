@@ -15,7 +15,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.PitMutants;
 import gossipkit.grading.endtoend.subjects.WeeklySample;
 import gossipkit.grading.mutation.Contradictions;
-import gossipkit.grading.mutation.Samples;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.expectations.Expectations;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ class TruthfulReportsTest {
     void ofTheMutantsThatPitMakesOfAVariant() throws Ungradable {
         Lab lab = Checkout.chosenLabsOr("sets").findFirst().orElseThrow();
         CompiledSubject variant =
-                subjects.compile(Samples.right(lab, subjects.kit()).get(1));
+                subjects.compile(new CourseLab(subjects.kit(), lab).solutions().get(1));
 
         List<CompiledSubject> mistakes =
                 WeeklySample.oneIn(8, PitMutants.of(variant).stream(), "lab").toList();

@@ -17,6 +17,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.endtoend.subjects.PitMutants;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -109,9 +110,10 @@ class SecondOpinionTest {
     @MethodSource("labs")
     @Tag("weekly")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
-        Stream<CompiledSubject> mutants = Samples.right(lab, subjects.kit()).stream()
-                .flatMap(correct -> shuffledPitMutants(correct).stream())
-                .filter(mutant -> CHOSEN.test(mutant.name()));
+        Stream<CompiledSubject> mutants = new CourseLab(subjects.kit(), lab)
+                .solutions().stream()
+                        .flatMap(correct -> shuffledPitMutants(correct).stream())
+                        .filter(mutant -> CHOSEN.test(mutant.name()));
 
         assertThat(harmsOfPassing(lab, mutants)).isEmpty();
     }

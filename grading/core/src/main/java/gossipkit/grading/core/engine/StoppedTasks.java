@@ -2,7 +2,6 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
@@ -42,7 +41,7 @@ final class StoppedTasks {
         return !stopped.contains(check.item())
                 || check.essential()
                 || RunKind.of(check.lab()).sharesState(check)
-                || Labs.whole(check.lab().id()).classicMistakes().stream()
+                || check.lab().allClassicMistakes().stream()
                         .anyMatch(mistake -> mistake.checks().contains(check.id()));
     }
 }

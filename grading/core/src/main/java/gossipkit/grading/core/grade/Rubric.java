@@ -3,7 +3,6 @@ package gossipkit.grading.core.grade;
 import gossipkit.grading.core.lab.CheckWeights;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
@@ -200,11 +199,6 @@ public final class Rubric {
     }
 
     private static boolean runsWithDroppedTask(Lab lab, CheckReport check) {
-        return check.isGuarantee()
-                && Labs.whole(lab.id())
-                        .laterTask(check.id())
-                        .map(Item::id)
-                        .filter(lab.terms()::drops)
-                        .isPresent();
+        return check.isGuarantee() && lab.runsWithDroppedTask(check.id());
     }
 }

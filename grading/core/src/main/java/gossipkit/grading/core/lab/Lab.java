@@ -179,6 +179,17 @@ public record Lab(
                         new Rule(checkId, rules().size() + 1 + statementIds().indexOf(checkId), found.sentence()));
     }
 
+    /** The rules in the words that learners are given. A first page takes the place of the exercise's rules. */
+    public List<Rule> rulesInForce() {
+        if (pageInForce().isEmpty()) {
+            return rules();
+        }
+        Stream<Rule> statements =
+                statementIds().stream().filter(id -> !terms.dropsCheck(id)).flatMap(id -> statementAsRule(id).stream());
+        return Stream.concat(statements, bonus.stream().flatMap(part -> part.rules().stream()))
+                .toList();
+    }
+
     /** For an error about a check that this lab lacks: says so if its marking may be the cause, and is empty otherwise. */
     public String noteOnMarking(String checkId) {
         if (marking() == Marking.PAGE) {
@@ -294,6 +305,30 @@ public record Lab(
     /** The item with that id. */
     public Optional<Item> item(String itemId) {
         return items().stream().filter(item -> item.id().equals(itemId)).findFirst();
+    }
+
+    /** Whether the task with that id belongs to the bonus, even if the course drops it. */
+    public boolean isBonusTask(String itemId) {
+        return Labs.whole(id).item(itemId).map(Item::bonus).orElse(false);
+    }
+
+    /** Whether the course drops no task of the exercise. */
+    public boolean hasAllTasks() {
+        return Labs.whole(id).exercise.items().stream().map(Item::id).noneMatch(terms::drops);
+    }
+
+    /** The classic mistakes, and those that the course waives. */
+    public List<ClassicMistake> allClassicMistakes() {
+        return Labs.whole(id).classicMistakes;
+    }
+
+    /** Whether the check with that id runs a guarantee with a later task that the course drops. */
+    public boolean runsWithDroppedTask(String checkId) {
+        return Labs.whole(id)
+                .laterTask(checkId)
+                .map(Item::id)
+                .filter(terms::drops)
+                .isPresent();
     }
 
     /** The guarantee that the check with that id is about. */

@@ -187,6 +187,11 @@ public record KitFolder(Path root) {
         return root.resolve("mutants/kills.txt");
     }
 
+    /** Only in a platform's package: the rule that each mutant for graded tests cites. */
+    public Path citedRules() {
+        return root.resolve("mutants/cited-rules.json");
+    }
+
     /** Which checks each mutant of that lab fails; it need not exist. */
     public Path failures(Lab lab) {
         return rootOf(lab).resolve("mutants/failures/" + lab + (lab.marking() == Marking.PAGE ? "-page" : "") + ".txt");

@@ -1,8 +1,6 @@
 package gossipkit.grading.core.submission;
 
-import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 
 /**
  * A mistake that the suite is known to catch.
@@ -29,7 +27,7 @@ public record KnownMutant(
 
     /** Whether it is a mistake in the bonus: of the exercise itself it breaks nothing. */
     public boolean bonus() {
-        return Labs.whole(lab.id()).item(declared).map(Item::bonus).orElse(false);
+        return lab.isBonusTask(declared);
     }
 
     /** Whether an import has made it. That keeps only killed mutants, so their kills say nothing about the tests. */
@@ -40,5 +38,10 @@ public record KnownMutant(
     /** This mutant under another title. */
     public KnownMutant withTitle(String other) {
         return new KnownMutant(lab, id, other, rule, origin, declared, belief, wrong);
+    }
+
+    /** This mutant as one that breaks another rule. */
+    public KnownMutant withRule(String other) {
+        return new KnownMutant(lab, id, title, other, origin, declared, belief, wrong);
     }
 }

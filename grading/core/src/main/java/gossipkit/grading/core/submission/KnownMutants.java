@@ -73,8 +73,8 @@ public final class KnownMutants {
         return mutants.stream().filter(mutant -> !mutant.bonus()).toList();
     }
 
-    /** Those of them that learners' own tests are to notice: these tests are about neither the bonus nor a dropped task. */
-    public static List<KnownMutant> forOwnTests(Lab lab, List<KnownMutant> mutants) {
+    /** Those of that lab that are about neither the bonus nor a dropped task. */
+    public static List<KnownMutant> ofGradedTasks(Lab lab, List<KnownMutant> mutants) {
         return ofBase(of(lab, mutants)).stream()
                 .filter(mutant -> !lab.terms().drops(mutant.declared()))
                 .toList();

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.lab.TaskPoints;
@@ -22,6 +23,10 @@ import java.util.stream.Collectors;
  * @param card the same lab as its lab.yaml defines it, without those settings
  */
 public record CourseSummary(Lab lab, Lab card) {
+
+    public CourseSummary(Lab lab) {
+        this(lab, Labs.whole(lab.id()));
+    }
 
     /** The settings that differ from lab.yaml, and the hidden or added checks, a line each. */
     public List<String> changes() {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param lab the name of the lab
  * @param files the text of the submission's files, by file name
  * @param mutants as in {@link JobKind}
+ * @param mutantIds as in {@link JobKind}
  * @param dropped the ids of the tasks and checks that the course of the batch does not grade
  * @param java the release that the course of the batch sets
  * @param byPage whether the course of the batch sets {@code rules: page}
@@ -27,6 +28,7 @@ public record GradeRequest(
         String lab,
         SortedMap<String, String> files,
         Optional<String> mutants,
+        List<String> mutantIds,
         List<String> dropped,
         JavaRelease java,
         boolean byPage,
@@ -38,17 +40,18 @@ public record GradeRequest(
             String lab,
             SortedMap<String, String> files,
             Optional<String> mutants,
+            List<String> mutantIds,
             List<String> dropped,
             JavaRelease java,
             boolean byPage) {
-        this(key, lab, files, mutants, dropped, java, byPage, new TreeMap<>());
+        this(key, lab, files, mutants, mutantIds, dropped, java, byPage, new TreeMap<>());
     }
 
     /** This request after that worker has failed at it. */
     GradeRequest failedOn(String worker, String reason) {
         SortedMap<String, String> all = new TreeMap<>(failures);
         all.put(worker, reason);
-        return new GradeRequest(key, lab, files, mutants, dropped, java, byPage, all);
+        return new GradeRequest(key, lab, files, mutants, mutantIds, dropped, java, byPage, all);
     }
 
     /** What to grade. The worker's own {@code course.yaml}, if it has one, plays no part. */

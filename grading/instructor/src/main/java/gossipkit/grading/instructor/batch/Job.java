@@ -97,6 +97,7 @@ public final class Job {
                 sources.lab().id(),
                 sources.files(),
                 kind.mutants(),
+                kind.mutantIds(),
                 kind.dropped(),
                 kind.lab().java(),
                 kind.lab().marking() == Marking.PAGE);

@@ -8,7 +8,10 @@ import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.mutation.GradedMutants;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -118,12 +121,21 @@ public final class JobAdoption {
                 job.path("dropped").valueStream().map(id -> id.asString("")).toList();
         boolean byPage = job.path("byPage").asBoolean(false);
         Lab graded = GradeRequest.labToGrade(lab, dropped, java, byPage);
-        String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
+        List<String> ids = mutants.isPresent() ? mutantIdsOf(job, graded) : List.of();
+        String sources = new JobKind(graded, mutants, ids).hash(new SubjectSources(lab, graded, files));
         GradeKey key = new GradeKey(
                 sources,
                 Fingerprint.ofSuite(lab, true),
                 seed,
                 job.at("/key/isolation").asString(""));
-        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java, byPage));
+        return Optional.of(new GradeRequest(key, lab, files, mutants, ids, dropped, java, byPage));
+    }
+
+    /** Up to 2.0.0, a worker chose the mutants itself. */
+    private static List<String> mutantIdsOf(JsonNode job, Lab graded) {
+        return job.has("mutantIds")
+                ? job.path("mutantIds").valueStream().map(id -> id.asString("")).toList()
+                : new GradedMutants(KitFolder.find(), graded)
+                        .stream().map(KnownMutant::id).toList();
     }
 }

@@ -16,15 +16,16 @@ import java.util.stream.Stream;
  * What a batch grades of each submission: the learner's code, or the learner's own tests.
  *
  * @param mutants when grading tests, the hash of the implementations that they run on; empty when grading code
+ * @param mutantIds the mutants among these implementations, which the course of the batch has chosen
  */
-public record JobKind(Lab lab, Optional<String> mutants) {
+public record JobKind(Lab lab, Optional<String> mutants, List<String> mutantIds) {
 
     /** Bounds {@link #widerHashes}, which tries subsets of the dropped tasks. */
     private static final int DROPPED_MAX = 10;
 
     /** The kind that runs the lab's checks on the learner's code ("classes"). */
     public static JobKind classes(Lab lab) {
-        return new JobKind(lab, Optional.empty());
+        return new JobKind(lab, Optional.empty(), List.of());
     }
 
     SubjectSources read(Submission submission) throws Ungradable {

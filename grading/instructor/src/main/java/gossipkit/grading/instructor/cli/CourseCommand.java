@@ -20,7 +20,6 @@ import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.review.TestsOnlyReview;
 import gossipkit.grading.mutation.CourseMarking;
-import gossipkit.grading.mutation.IncrementalMatrix;
 import gossipkit.grading.mutation.MarkedMatrix;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.Score;
@@ -90,7 +89,7 @@ final class CourseCommand extends Subcommand {
         Labs.all().stream()
                 .flatMap(lab -> Stream.concat(
                         FreeTests.warning(lab, equipment.subjects()).stream(),
-                        new CourseSummary(lab, Labs.whole(lab.id())).warnings().stream()))
+                        new CourseSummary(lab).warnings().stream()))
                 .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();
     }
@@ -105,11 +104,7 @@ final class CourseCommand extends Subcommand {
         Function<Lab, MutantRun> runs = one -> new InstructorOptions.Seeds().explainedRun(equipment, one);
         CourseMarking.of(Labs.of(lab.id()))
                 .filter(any -> !written.isEmpty())
-                .map(marking -> new MarkedMatrix(
-                        marking,
-                        new IncrementalMatrix(equipment.kit(), runs.apply(Labs.whole(lab.id())), written),
-                        written,
-                        runs))
+                .map(marking -> MarkedMatrix.of(marking, written, runs))
                 .flatMap(MarkedMatrix::losingPoints)
                 .ifPresent(score -> showCost(lab, score));
     }
@@ -126,7 +121,7 @@ final class CourseCommand extends Subcommand {
     }
 
     private static List<String> describe(CourseFolder course, Lab lab) {
-        CourseSummary summary = new CourseSummary(lab, Labs.whole(lab.id()));
+        CourseSummary summary = new CourseSummary(lab);
         List<String> lines = new ArrayList<>(summary.changes());
         course.diffs().keySet().stream()
                 .filter(diff -> diff.startsWith(course.mutants().resolve(lab.id())))

@@ -20,7 +20,7 @@ import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.cohort.Comments;
 import gossipkit.grading.instructor.cohort.OptionalSteps;
 import gossipkit.grading.instructor.cohort.SharedMistake;
-import gossipkit.grading.mutation.Samples;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -85,7 +85,9 @@ final class CourseOptions {
                         kept -> said.removalOf(Comments.ofEarlierRun(kept, keys).renamed(shownNames)));
         List<SubjectSources> known = new ArrayList<>();
         new OptionalSteps(opened.gradebook())
-                .attempt("search for copies of the lab's solutions", () -> Samples.right(lab, equipment.kit()))
+                .attempt(
+                        "search for copies of the lab's solutions",
+                        () -> new CourseLab(equipment.kit(), lab).solutions())
                 .ifPresent(known::addAll);
         earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));
         return new Course(opened.submissions(), opened.gradebook(), said, known);

@@ -143,9 +143,7 @@ final class HandoutCommand extends Subcommand {
 
     private Handout handout(List<Lab> labs) {
         for (Lab lab : labs) {
-            new CourseSummary(lab, Labs.whole(lab.id()))
-                    .consequences()
-                    .forEach(note -> terminal.println("note on " + lab + ": " + note));
+            new CourseSummary(lab).consequences().forEach(note -> terminal.println("note on " + lab + ": " + note));
             new GradedMutants(equipment.kit(), lab)
                     .warning()
                     .ifPresent(note -> terminal.println("note on " + lab + ": " + note));

@@ -5,7 +5,6 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -13,6 +12,7 @@ import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.MutantFailureSearch;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.MutantRun;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         } catch (UsageError noMutants) {
             return KnownMistakes.absent(noMutants.getMessage());
         }
-        // Uses the lab with all tasks, so that recorded and cached results stay valid when a task is dropped.
-        Grader grader = equipment.outcomes(Labs.wholeInMarkingOf(order.lab()));
+        Grader grader = equipment.outcomes(new CourseLab(equipment.kit(), order.lab()).recorded());
         MutantRun run = new MutantRun(equipment.subjects(), grader, order.seed().value(), 1);
         Map<String, String> reportNameById = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
         List<String> ids = run.catalogue().base().stream().map(CheckInfo::id).toList();

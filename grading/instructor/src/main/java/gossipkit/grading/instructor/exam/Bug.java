@@ -48,7 +48,7 @@ public record Bug(KnownMutant mutant, String source) {
     private static List<Bug> inReference(KitFolder kit, Lab lab) {
         KnownMutants mutants = new KnownMutants(kit);
         List<Bug> bugs = new ArrayList<>();
-        for (KnownMutant mutant : KnownMutants.forOwnTests(lab, mutants.list())) {
+        for (KnownMutant mutant : KnownMutants.ofGradedTasks(lab, mutants.list())) {
             SubjectSources sources = Ungradable.orFault(() -> mutants.sources(mutant));
             bugs.add(new Bug(mutant, SourceFileJoiner.of(sources.base())));
         }

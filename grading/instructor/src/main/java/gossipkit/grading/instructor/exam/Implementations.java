@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.mutation.Samples;
+import gossipkit.grading.mutation.CourseLab;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -54,7 +54,7 @@ public final class Implementations {
      * @param original the name of the right one that they were made from
      */
     public synchronized TestBench bench(List<SubjectSources> wrong, String original) {
-        List<SubjectSources> missing = right == null ? Samples.right(lab, kit) : List.of();
+        List<SubjectSources> missing = right == null ? new CourseLab(kit, lab).solutions() : List.of();
         List<Implementation> made = new TrustedCompiler()
                 .compile(Stream.concat(missing.stream(), wrong.stream()).toList()).stream()
                         .map(Implementation::new)
@@ -86,7 +86,9 @@ public final class Implementations {
     /** Changes whenever a right implementation or one of those mutants does. */
     String hash(List<KnownMutant> some) {
         Sha256 hash = new Sha256();
-        Stream.concat(Samples.right(lab, kit).stream(), some.stream().map(this::sourcesOf))
+        Stream.concat(
+                        new CourseLab(kit, lab).solutions().stream(),
+                        some.stream().map(this::sourcesOf))
                 .forEach(sources -> hash.addPart(sources.name()).addPart(sources.codeHash()));
         return hash.hex();
     }

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.core.search.StarterCode;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.gradebook.Gradebook;
@@ -88,7 +89,10 @@ public final class TestsReports implements BatchPipeline.ScoredReports {
 
     @Override
     public JobKind kind() {
-        return new JobKind(order.lab(), Optional.of(grader.hash()));
+        return new JobKind(
+                order.lab(),
+                Optional.of(grader.hash()),
+                grader.mutants().stream().map(KnownMutant::id).toList());
     }
 
     @Override

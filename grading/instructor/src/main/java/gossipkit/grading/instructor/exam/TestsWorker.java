@@ -9,11 +9,14 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.GradeRequest;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,7 +42,7 @@ public final class TestsWorker {
         try {
             Lab lab = request.labToGrade();
             OwnTestsGrader grader = graders.computeIfAbsent(
-                    lab + " " + lab.java() + request.dropped(), first -> new OwnTestsGrader(kit, lab));
+                    lab + " " + lab.java() + request.dropped() + request.mutantIds(), _ -> graderOf(lab, request));
             if (!request.mutants().equals(Optional.of(grader.hash()))) {
                 throw new GraderFault("a worker's kit has other mutants, variants or another reference of " + lab
                         + " than the batch: use the same kit and the same --course everywhere");
@@ -52,6 +55,14 @@ public final class TestsWorker {
         } catch (GraderFault | UsageError fault) {
             return TestsGrade.of(new Ungradable(Verdict.GRADER_ERROR, PLACEHOLDER, fault.getMessage()), isolation());
         }
+    }
+
+    /** A mutant that this kit lacks is left out, which changes the hash. */
+    private OwnTestsGrader graderOf(Lab lab, GradeRequest request) {
+        List<KnownMutant> chosen = KnownMutants.of(lab, new KnownMutants(kit).list()).stream()
+                .filter(mutant -> request.mutantIds().contains(mutant.id()))
+                .toList();
+        return new OwnTestsGrader(kit, lab, chosen);
     }
 
     private Isolation isolation() {

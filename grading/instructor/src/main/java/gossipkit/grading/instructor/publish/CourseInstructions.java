@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.report.text.MarkdownText;
@@ -53,6 +54,10 @@ final class CourseInstructions {
     CourseInstructions(Lab lab, Lab defaults) {
         this.lab = lab;
         this.defaults = defaults;
+    }
+
+    CourseInstructions(Lab lab) {
+        this(lab, Labs.whole(lab.id()));
     }
 
     /** Returns the page with that file name, adapted to the course. */

@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.publish;
 import static gossipkit.grading.core.submission.KitFolder.POM_BESIDE_PROJECT;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.importer.building.BuildTool;
@@ -52,7 +51,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
     private void addLab(Lab lab) throws IOException {
         HandoutForm.of(lab).addToModules(kit.rootOf(lab), files);
         TaskTests.of(lab).forEach(files::add);
-        CourseInstructions instructions = new CourseInstructions(lab, Labs.whole(lab.id()));
+        CourseInstructions instructions = new CourseInstructions(lab);
         for (String path : List.copyOf(files.ofKit().keySet())) {
             if (path.matches("exercise/" + lab + "/[^/]*\\.md")) {
                 files.add(path, instructions.page(FilenameUtils.getName(path), MovedPages.redirect(files.text(path))));

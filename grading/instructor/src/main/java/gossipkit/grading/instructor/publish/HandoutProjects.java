@@ -8,7 +8,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
@@ -151,7 +150,7 @@ final class HandoutProjects {
         CheckCatalogue checks = CheckCatalogue.of(lab);
         StringBuilder text = new StringBuilder("## " + MarkdownText.escape(lab.title()) + " (`" + lab + "`)\n\n");
         text.append(testsWithoutGrader(lab));
-        text.append(new CourseInstructions(lab, Labs.whole(lab.id())).terms());
+        text.append(new CourseInstructions(lab).terms());
         text.append("To pass, you need " + lab.passMark() + " % of the points.");
         if (lab.isTestsOnly()) {
             return text

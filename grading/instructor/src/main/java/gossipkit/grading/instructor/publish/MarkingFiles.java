@@ -12,6 +12,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.instructor.autograder.MarkCommand;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.MutantRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,11 @@ record MarkingFiles(KitFolder kit, Lab lab) {
      * @throws UsageError if the lab has no mutants
      */
     SortedMap<String, byte[]> secretsForTests() throws IOException {
-        SortedMap<String, byte[]> files = new TreeMap<>(Map.of("grading/lib/mutants.jar", mutantsJar()));
+        List<KnownMutant> mutants = new OwnTestsGrader(kit, lab).mutants();
+        SortedMap<String, byte[]> files = new TreeMap<>(Map.of("grading/lib/mutants.jar", mutantsJar(mutants)));
+        files.put(
+                PathOrder.nameIn(kit.root(), kit.citedRules()),
+                CourseLab.citedRules(mutants).getBytes(StandardCharsets.UTF_8));
         files.put(PathOrder.nameIn(kit.root(), kit.kills()), PortableFiles.read(kit.kills()));
         addAll(kit.solution(lab), "solution/src/main/java/gossipkit/solution/", files);
         addAll(kit.variants(lab), "mutants/variants/", files);
@@ -59,12 +64,12 @@ record MarkingFiles(KitFolder kit, Lab lab) {
         }
     }
 
-    private byte[] mutantsJar() throws IOException {
+    private byte[] mutantsJar(List<KnownMutant> mutants) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         for (Path code : new KnownMutants(kit).module().codeSources()) {
             entries.putAll(CodeSources.contents(code, path -> path.matches(".*\\.class|META-INF/services/.*")));
         }
-        for (KnownMutant mutant : new OwnTestsGrader(kit, lab).mutants()) {
+        for (KnownMutant mutant : mutants) {
             entries.put("gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
         }
         return JarBytes.of(entries);

@@ -47,7 +47,7 @@ class KeysTest {
                 .doesNotHaveDuplicates()
                 .endsWith(GradeKey.hash(sources));
         assertThat(labs)
-                .map(lab -> new JobKind(lab, Optional.of("mutants")).hash(sources))
+                .map(lab -> new JobKind(lab, Optional.of("mutants"), List.of()).hash(sources))
                 .doesNotHaveDuplicates();
     }
 

@@ -38,6 +38,7 @@ class WireTextTest {
                 "swim",
                 new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")),
                 Optional.of("mutants"),
+                List.of("no-indirect-probe"),
                 List.of("leave"),
                 JavaRelease.JAVA_21,
                 /* byPage= */ true);

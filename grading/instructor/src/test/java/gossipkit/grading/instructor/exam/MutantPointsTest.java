@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MutantPointsTest {
 
     private static final KitFolder KIT = KitFolder.find();
-    private static final List<KnownMutant> MUTANTS = KnownMutants.forOwnTests(Swim.LAB, new KnownMutants(KIT).list());
+    private static final List<KnownMutant> MUTANTS = KnownMutants.ofGradedTasks(Swim.LAB, new KnownMutants(KIT).list());
 
     private static KnownMutant mutant(String id) {
         return new KnownMutant(Swim.LAB, id, id, "P3", "kit", "ping_ack", "", "");

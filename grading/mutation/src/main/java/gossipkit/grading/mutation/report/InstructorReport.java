@@ -147,12 +147,12 @@ public record InstructorReport(
         return texts;
     }
 
-    /** The ids of the rules that no check checks. */
+    /** The ids of the rules that no check checks. A sentence of a first page has the id of its check. */
     public List<String> unguarded() {
         Set<String> guarded = matrix.checks().stream()
-                .flatMap(check -> check.rules().stream())
+                .flatMap(check -> Stream.concat(Stream.of(check.check()), check.rules().stream()))
                 .collect(Collectors.toSet());
-        return lab().rules().stream()
+        return lab().rulesInForce().stream()
                 .map(Rule::id)
                 .filter(rule -> !guarded.contains(rule))
                 .toList();

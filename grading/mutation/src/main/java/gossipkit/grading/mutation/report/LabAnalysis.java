@@ -103,13 +103,14 @@ public final class LabAnalysis {
     public InstructorReport report(PitFindings found, Progress progress) {
         PitFindings pit = hasScore() ? found : new PitFindings(PitOutcome.missing("reference", false), List.of());
         KillMatrix matrix = completeMatrix(progress);
-        ResultStore verdicts = reportCache("classic mutants");
+        MutantRun shown = shownRun();
+        ResultStore verdicts = reportCache("classic mutants", shown);
         List<ExplainedMutant> classics = new ArrayList<>();
         List<ResultOrigin> classicOrigins = new ArrayList<>();
         for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             ResultWithOrigin<MutantVerdict> verdict =
-                    findOrRun(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
+                    findOrRun(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> shown.verdict(result));
             ExplainedMutant classic = new ExplainedMutant(result, verdict.result());
             classics.add(
                     marking.map(course -> course.explained(classic, progress)).orElse(classic));
@@ -128,31 +129,48 @@ public final class LabAnalysis {
     }
 
     private KillMatrix completeMatrix(Progress progress) {
-        List<MutantResult> results = hasScore() ? killMatrix.complete(progress) : List.of();
-        KillMatrix wholeLab = run.matrix(referenceGrade.result(), results);
-        return marking.filter(any -> hasScore())
-                .map(course -> wholeLab.marked(course.of(results, progress)))
-                .orElse(wholeLab);
+        if (!hasScore()) {
+            return run.matrix(referenceGrade.result(), List.of());
+        } else if (marking.isEmpty()) {
+            return run.matrix(referenceGrade.result(), killMatrix.completeWithPasses(progress));
+        }
+        List<MutantResult> results = killMatrix.complete(progress);
+        return run.matrix(referenceGrade.result(), results)
+                .marked(gradeOfReference(shownRun()).result(), marking.get().of(results, progress));
+    }
+
+    /** Runs the checks that the report names. */
+    private MutantRun shownRun() {
+        return marking.filter(MarkedMatrix::hasFreeChecks)
+                .map(MarkedMatrix::run)
+                .orElse(run);
     }
 
     private void gradeReference() {
         if (referenceGrade == null) {
-            referenceGrade = findOrRun(
-                    reportCache("grade of the reference"),
-                    "seeds " + run.seeds(),
-                    reference.files().toString(),
-                    GradeReport.class,
-                    run::reference);
+            referenceGrade = gradeOfReference(run);
         }
+    }
+
+    private ResultWithOrigin<GradeReport> gradeOfReference(MutantRun checks) {
+        return findOrRun(
+                reportCache(checks == run ? "grade of the reference" : "grade of the reference in the course", checks),
+                "seeds " + run.seeds(),
+                reference.files().toString(),
+                GradeReport.class,
+                checks::reference);
     }
 
     /**
      * A cache for whole reports. They hold points and texts of {@code lab.yaml}, so a change of those invalidates this
      * cache, although the kill matrix stays valid.
      */
-    private ResultStore reportCache(String name) {
+    private ResultStore reportCache(String name, MutantRun checks) {
+        Lab marked = checks.catalogue().lab();
         return new ResultStore(
-                ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));
+                ResultStore.inCache(kit, marked, name),
+                "",
+                Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(marked));
     }
 
     private static <T extends Record> ResultWithOrigin<T> findOrRun(

@@ -7,8 +7,10 @@ import gossipkit.grading.mutation.PitMutation;
 import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.PitTarget;
 import gossipkit.grading.mutation.Survivor;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,8 +26,19 @@ public final class SchemaJson {
 
     private final InstructorReport report;
 
+    /** The ids of the document's tests. */
+    private final SequencedSet<String> checks = new LinkedHashSet<>();
+
     private SchemaJson(InstructorReport report) {
         this.report = report;
+        report.matrix().checks().forEach(check -> checks.add(check.check()));
+        // In a course, a guarantee may kill one of PIT's mutants and no written one.
+        report.pit().all().stream()
+                .flatMap(PitOutcome::mutations)
+                .filter(PitMutation::isKilled)
+                .flatMap(mutation -> mutation.killedBy().stream())
+                .filter(check -> report.lab().guarantee(check).isPresent())
+                .forEach(checks::add);
     }
 
     /** The whole document. */
@@ -44,9 +57,7 @@ public final class SchemaJson {
         report.sources().forEach((name, text) -> addReferenceFile(files, name, text));
         report.pit().variants().forEach(variant -> addVariant(files, variant));
         ArrayNode tests = root.putObject("testFiles").putObject("checks").putArray("tests");
-        report.matrix()
-                .checks()
-                .forEach(check -> tests.addObject().put("id", check.check()).put("name", check.check()));
+        checks.forEach(check -> tests.addObject().put("id", check).put("name", check));
         if (!report.matrix().hasScore()) {
             root.putPOJO("referenceFails", report.matrix().referenceFails());
         }
@@ -62,7 +73,7 @@ public final class SchemaJson {
         addMutations(mutants, report.pit().reference(), name, name);
     }
 
-    private static void addVariant(ObjectNode files, PitOutcome variant) {
+    private void addVariant(ObjectNode files, PitOutcome variant) {
         variant.target()
                 .map(PitTarget::sources)
                 .ifPresent(sources -> sources.files().forEach((name, text) -> {
@@ -75,7 +86,7 @@ public final class SchemaJson {
         return files.putObject(path).put("language", "java").put("source", text).putArray("mutants");
     }
 
-    private static void addMutations(ArrayNode mutants, PitOutcome outcome, String name, String path) {
+    private void addMutations(ArrayNode mutants, PitOutcome outcome, String name, String path) {
         outcome.mutations()
                 .filter(mutation -> mutation.file().equals(name))
                 .forEach(mutation -> add(mutants, outcome, mutation, path));
@@ -111,7 +122,7 @@ public final class SchemaJson {
         };
     }
 
-    private static void add(ArrayNode mutants, PitOutcome outcome, PitMutation mutation, String path) {
+    private void add(ArrayNode mutants, PitOutcome outcome, PitMutation mutation, String path) {
         PitTarget target = outcome.target().orElseThrow();
         ObjectNode mutant = mutants.addObject();
         mutant.put("id", "pit-" + mutants.size() + "-" + path);
@@ -121,8 +132,10 @@ public final class SchemaJson {
         if (mutation.survived()) {
             Survivor survivor = new Survivor(target, mutation, outcome.results().orElseThrow(), Optional.empty());
             survivor.changedLine().ifPresent(line -> mutant.put("replacement", line));
-            if (!mutation.coveredBy().isEmpty()) {
-                mutant.putPOJO("coveredBy", mutation.coveredBy());
+            List<String> covering =
+                    mutation.coveredBy().stream().filter(checks::contains).toList();
+            if (!covering.isEmpty()) {
+                mutant.putPOJO("coveredBy", covering);
             }
             mutant.put(
                     "statusReason",
@@ -131,7 +144,7 @@ public final class SchemaJson {
         List<String> lines =
                 target.sources().files().get(mutation.file()).lines().toList();
         locate(mutant, lines, mutation.line(), mutation.line());
-        mutant.putPOJO("killedBy", mutation.killedBy());
+        mutant.putPOJO("killedBy", mutation.isKilled() ? mutation.killedBy() : List.of());
     }
 
     private static String status(PitMutation mutation) {

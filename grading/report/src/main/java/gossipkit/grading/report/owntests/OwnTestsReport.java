@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The grade of somebody's own tests.
@@ -144,7 +145,7 @@ public record OwnTestsReport(
 
     /** The rules that have mutants, in the order of the instructions. */
     public List<RuleScore> rules() {
-        return lab.rules().stream()
+        return citable()
                 .map(rule -> new RuleScore(
                         rule,
                         mutants.stream()
@@ -154,12 +155,17 @@ public record OwnTestsReport(
                 .toList();
     }
 
+    /** A mutant cites a detailed rule in a short lab only if no sentence of the page is broken, but a course's own check. */
+    private Stream<Rule> citable() {
+        return Stream.concat(lab.rulesInForce().stream(), lab.rules().stream()).distinct();
+    }
+
     /** The same for a learner who may hand in again: a mutant has only its rule and a number, such as {@code V1-2}. */
     public OwnTestsReport withoutMutantNames() {
         Map<String, String> numbers = new HashMap<>();
         List<MutantScore> numbered = new ArrayList<>();
         Map<String, Integer> counts = new HashMap<>();
-        List<String> order = lab.rules().stream().map(Rule::id).toList();
+        List<String> order = citable().map(Rule::id).toList();
         Comparator<MutantScore> byRule =
                 Comparator.comparing(score -> order.indexOf(score.mutant().rule()));
         for (MutantScore score : mutants.stream().sorted(byRule).toList()) {
