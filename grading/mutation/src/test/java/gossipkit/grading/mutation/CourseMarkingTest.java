@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CourseLabs;
@@ -17,6 +18,9 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.MutantResult.Status;
+import gossipkit.grading.mutation.report.InstructorReport;
+import gossipkit.grading.mutation.report.LabAnalysis;
+import gossipkit.grading.mutation.report.SchemaJson;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A mutant's status in a course is a query of its outcomes. The oracle grades each mutant alone in that course. */
 class CourseMarkingTest {
@@ -101,6 +106,38 @@ class CourseMarkingTest {
     void someMutantsOfThePageGetWhatAGradeGives() throws Ungradable {
         assertThat(assertWrittenAsGraded(CourseLabs.of("swim", "rules: page"), 7))
                 .contains(Status.KILLED, Status.SURVIVED);
+    }
+
+    @Test
+    @Tag("weekly")
+    void theReportOfAShortLabNamesOnlyItsChecks() {
+        Lab lab = CourseLabs.of("swim", "rules: page");
+        Lab whole = Labs.whole("swim");
+        LabAnalysis analysis = new LabAnalysis(
+                kit.kit(),
+                PitTarget.reference(whole, kit.kit()).sources(),
+                KnownMutants.of(whole, kit.mutants().get()),
+                runOf(whole));
+        analysis.add(CourseMarking.of(lab).orElseThrow(), this::runOf);
+        CheckCatalogue ofCourse = CheckCatalogue.of(lab);
+
+        InstructorReport report =
+                analysis.report(new PitFindings(PitOutcome.missing("reference", false), List.of()), Progress.NONE);
+
+        for (String json : List.of(MatrixJson.of(report.matrix()), SchemaJson.of(report))) {
+            assertThat(Json.MAPPER.readTree(json).findValues("killedBy").stream()
+                            .flatMap(JsonNode::valueStream))
+                    .isNotEmpty()
+                    .allMatch(check -> ofCourse.check(check.asString()).isPresent());
+        }
+        assertThat(report.matrix().checks())
+                .map(CheckKills::check)
+                .anyMatch(lab::isPageProperty)
+                .allMatch(check -> ofCourse.check(check).isPresent());
+        assertThat(report.classics())
+                .allMatch(classic -> ofCourse.check(classic.killerText()).isPresent());
+        assertThat(report.matrix().mutants()).allMatch(result -> result.passes().isPresent());
+        assertThat(report.unguarded()).isEmpty();
     }
 
     @ParameterizedTest

@@ -105,6 +105,14 @@ class KillMatrixTest {
         assertThat(bonus(Swim.item("leave")).isKilledAsDeclared()).isFalse();
     }
 
+    @Test
+    void aKillThatLeavesFullPointsSaysThatOnlyTheBonusPays() {
+        MutantResult result = bonus(Swim.item("anti_entropy"));
+
+        assertThat(result.verdict()).startsWith("killed in the bonus only");
+        assertThat(result.costText()).endsWith(" in the bonus task anti_entropy");
+    }
+
     private static MutantResult bonus(Item lost) {
         return new MutantResult(
                 new KnownMutant(Swim.LAB, "deaf", "asks nobody", "A1", "kit", "anti_entropy", "", ""),

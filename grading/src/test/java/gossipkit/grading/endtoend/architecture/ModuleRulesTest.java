@@ -307,6 +307,7 @@ class ModuleRulesTest {
                         "Options",
                         // They compare the course's lab with the kit's.
                         "CourseInstructions",
+                        "CourseLaunch",
                         "Fingerprint",
                         "ReferenceGuard",
                         "UnjudgedRuleFinder",

@@ -7,12 +7,13 @@ if (matrix) {
   const byRubric = headers.map((header, place) => place);
   const kills = (place) => (headers[place].dataset.kills === undefined ? Infinity : Number(headers[place].dataset.kills));
   const byKills = [...byRubric].sort((one, other) => (kills(one) === kills(other) ? one - other : kills(other) - kills(one)));
-  // The score and the verdict stay beside the names, whose width depends on the lab.
-  new ResizeObserver(() => {
+  // The score and the verdict stay beside the names, whose width depends on the lab. Sorting adds an arrow to a header.
+  const offsets = new ResizeObserver(() => {
     const [name, score] = headers.map((header) => header.getBoundingClientRect().width);
     matrix.style.setProperty("--score-left", name + "px");
     matrix.style.setProperty("--verdict-left", name + score + "px");
-  }).observe(headers[0]);
+  });
+  headers.slice(0, 2).forEach((header) => offsets.observe(header));
   document.getElementById("check-order").addEventListener("change", (event) => {
     const order = event.target.value === "kills" ? byKills : byRubric;
     for (const { row, cells } of rows) row.append(...order.map((place) => cells[place]));

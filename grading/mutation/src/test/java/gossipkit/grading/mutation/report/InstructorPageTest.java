@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
@@ -95,6 +97,34 @@ class InstructorPageTest {
         assertThat(score.getX()).isCloseTo(name.getX() + name.getWidth(), within(2));
         assertThat(verdict.getX()).isCloseTo(score.getX() + score.getWidth(), within(2));
         assertThat(browser.find(".matrix td.verdict").getText()).isEqualTo("killed, not passed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {360, 900, 1_280})
+    void noColumnOfTheMatrixCoversAnotherAfterSorting(int width) {
+        open(real, "report.html", width, "light");
+
+        browser.run("document.querySelector('.matrix th.score button').click()");
+        browser.run("return new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
+
+        List<Rectangle> cells = browser.all(".matrix tbody tr:first-child > :nth-child(-n + 5)").stream()
+                .map(WebElement::getRect)
+                .toList();
+        for (int next = 1; next < cells.size(); next++) {
+            Rectangle before = cells.get(next - 1);
+            assertThat(cells.get(next).getX()).isCloseTo(before.getX() + before.getWidth(), within(2));
+        }
+    }
+
+    @Test
+    void aMutantsCardHasItsKillersItsCostAndItsPass() {
+        open(real, "report.html", 1_280, "light");
+
+        browser.find(".matrix a[href='#mutant-hands-out-its-own-list']").click();
+
+        assertThat(browser.find("#mutant-hands-out-its-own-list .facts").getText())
+                .containsPattern(
+                        "it loses\\s+[\\d.]+ in \\w+\\s+a learner with this bug\\s+passes\\s+killed by\\s+\\w+\\.");
     }
 
     @Test
