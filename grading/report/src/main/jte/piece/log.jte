@@ -15,7 +15,7 @@
 <thead><tr><th scope="col">${log.unit()}</th><th scope="col">member</th><th scope="col">step</th></tr></thead>
 <tbody>
 @for(var line : log.lines())
-!{boolean failing = line.last() && !replay.check().passed();}
+!{boolean failing = line.marked();}
 <tr class="${failing ? "failing" : line.printed() ? "printed" : ""}"><td>${line.at()}</td><td class="quoted">${line.member()}</td><td><span class="quoted">${line.text()}</span>@if(failing) <span class="badge bad">the check fails here</span>@endif</td></tr>
 @endfor
 </tbody>

@@ -11,7 +11,7 @@
 @endfor
 @if(row < steps.size())
 !{var step = steps.get(row);}
-<li class="quoted${step.breaksRule() ? " breaks" : ""}${step.overflows() ? " overflows" : ""}">${step.breaksRule() ? "► " : ""}${step.key()} ${step.title()}</li>
+<li class="quoted${step.breaksRule() ? " breaks" : ""}${step.overflows() ? " overflows" : ""}" data-row="${row}">${step.breaksRule() ? "► " : ""}${step.key()} ${step.title()}@for(var field : step.fields())<span class="field">~ ${field.text()}</span>@endfor</li>
 @endif
 @endfor
 </ol>

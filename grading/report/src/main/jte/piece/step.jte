@@ -1,11 +1,13 @@
 @import gossipkit.grading.core.diagram.Step
 
 @param Step step
+@param int row
+@param boolean withTexts
 
-<g class="step${step.breaksRule() ? " breaks" : ""}" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}${step.breaksRule() ? " (part of the step that breaks the rule)" : ""}</title>
-<rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="30"/>
+<g class="step${step.breaksRule() ? " breaks" : ""}" role="img" data-told data-row="${row}" data-call="${step.call()}" tabindex="${step.focusable() || !withTexts ? "0" : "-1"}"><title>${step.title()}${step.breaksRule() && !step.call().isEmpty() ? " (part of the step that fails)" : ""}@for(var field : step.fields())${"\n~ " + field.text()}@endfor</title>
+<rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="${step.height()}"/>
 @if(step.breaksRule())
-<rect class="blame" x="0" y="${step.y() - 15}" width="12" height="30"/><text class="blame-sign" x="6" y="${step.y() + 4}">►</text>
+<rect class="blame" x="0" y="${step.y() - 15}" width="12" height="${step.height()}"/><text class="blame-sign" x="6" y="${step.y() + 4}">►</text>
 @endif
 <text class="when" x="60" y="${step.y() + 4}">${step.time()}</text>
 @for(var shaft : step.shafts())
@@ -26,11 +28,15 @@
 @if(step.label().isPresent())
 <text class="label" x="${step.label().get().x()}" y="${step.label().get().y()}">${step.label().get().text()}</text>
 @endif
+@if(withTexts)
 <text class="said" x="${step.textX()}" y="${step.y() + (step.timers().isEmpty() ? 4 : -2)}">${step.text()}</text>
-@if(!step.key().isEmpty())
-<text class="key" x="${step.textX()}" y="${step.y() + 4}">${step.key()}</text>
-@endif
 @if(!step.timers().isEmpty())
 <text class="timers" x="${step.textX()}" y="${step.y() + 11}">${step.timers()}</text>
+@endif
+@for(var field : step.fields())
+<text class="field" x="${field.x()}" y="${field.y()}">${field.shown()}</text>
+@endfor
+@elseif(!step.key().isEmpty())
+<text class="key" x="${step.textX()}" y="${step.y() + 4}">${step.key()}</text>
 @endif
 </g>

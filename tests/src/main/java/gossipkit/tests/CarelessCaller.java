@@ -47,7 +47,7 @@ public final class CarelessCaller {
         RuleBroken explaining(RuleBroken broken) {
             return broken.rule().equals(rule)
                     ? broken
-                    : new RuleBroken(rule, broken.expected() + ", " + circumstance, broken.found());
+                    : new RuleBroken(rule, broken.expected() + ", " + circumstance, broken.found()).inPlaceOf(broken);
         }
     }
 

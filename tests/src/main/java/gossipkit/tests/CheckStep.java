@@ -43,10 +43,23 @@ public final class CheckStep {
                 () -> IntStream.rangeClosed(first, RunState.current().recordedCalls()));
     }
 
+    /** Only the next call. */
+    public static CheckStep nextCall() {
+        return ofCall(RunState.current().recordedCalls() + 1);
+    }
+
     /** The last call that was no query. */
     public static CheckStep lastCall() {
-        int last = RunState.current().lastRecordedCommand();
-        return new CheckStep(() -> IntStream.of(last));
+        return ofCall(RunState.current().lastRecordedCommand());
+    }
+
+    /** The last call, which may be a query. */
+    public static CheckStep lastAnswer() {
+        return ofCall(RunState.current().recordedCalls());
+    }
+
+    private static CheckStep ofCall(int ordinal) {
+        return new CheckStep(() -> IntStream.of(ordinal));
     }
 
     /** No call, but the moment of the failure: something is overdue, or the check judges many calls as a whole. */

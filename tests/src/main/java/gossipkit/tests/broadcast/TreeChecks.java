@@ -9,6 +9,7 @@ import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
@@ -47,13 +48,14 @@ public class TreeChecks {
         Actions first = member.hear(2, gossip(1));
         member.demand("B3.delivered", first.delivered().size() == 1, "one Deliver of m1", first);
         Actions second = member.hear(3, gossip(1));
+        CheckStep duplicate = CheckStep.lastCall();
         boolean isLazy = member.protocol().lazyPeers().contains(Member.address(3));
         boolean isTold = second.receivers(Prune.class).contains(Member.address(3));
-        demandNoSymptom(
+        duplicate.judge(() -> demandNoSymptom(
                 "B4.sender-gets-prune",
                 !isTold && (isLazy || hasStoppedSending(member, first)),
                 "Prune to node3, which is lazy now",
-                "no Prune to node3");
+                "no Prune to node3"));
         Symptoms.demandBothEndsAreCut();
     }
 

@@ -7,6 +7,7 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Demands;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
@@ -129,7 +130,7 @@ public final class SimulatedGroup<P> {
             return List.of();
         });
         if (refused.contains(false)) {
-            throw Demands.notRefused(text);
+            throw CheckStep.lastCall().blame(Demands.notRefused(text));
         }
     }
 

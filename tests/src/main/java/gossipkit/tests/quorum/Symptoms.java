@@ -9,6 +9,7 @@ import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
 import gossipkit.quorum.QuorumAction.Deliver;
 import gossipkit.quorum.QuorumMessage;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.SymptomSearch;
 import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
@@ -112,11 +113,12 @@ final class Symptoms {
             int echoes = 2 * other.faults() + 1;
             int quorum = (other.members() + other.faults()) / 2 + 1;
             Answers answers = past.then(other, past.votes(Kind.ECHO, echoes));
-            demandNoSymptom(
-                    "Q1.not-before",
-                    answers.reactsToLastMove(),
-                    "no Ready (x has " + echoes + " of the " + quorum + " Echoes that it needs)",
-                    answers.lastText());
+            CheckStep.lastCall()
+                    .judge(() -> demandNoSymptom(
+                            "Q1.not-before",
+                            answers.reactsToLastMove(),
+                            "no Ready (x has " + echoes + " of the " + quorum + " Echoes that it needs)",
+                            answers.lastText()));
         }
     }
 
@@ -220,11 +222,12 @@ final class Symptoms {
                 .findFirst()
                 .ifPresent(move -> {
                     Answers answers = past.then(FOUR, messages.subList(0, move + 1));
-                    demandNoSymptom(
-                            clause,
-                            answers.reactsToLastMove(),
-                            "nothing (the last message is ignored: " + flaw + ")",
-                            answers.lastText());
+                    CheckStep.lastCall()
+                            .judge(() -> demandNoSymptom(
+                                    clause,
+                                    answers.reactsToLastMove(),
+                                    "nothing (the last message is ignored: " + flaw + ")",
+                                    answers.lastText()));
                 });
     }
 }

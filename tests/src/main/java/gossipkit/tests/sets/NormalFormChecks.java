@@ -7,6 +7,7 @@ import gossipkit.sets.Dot;
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
@@ -59,11 +60,12 @@ public class NormalFormChecks {
 
     /** Whoever says the right thing in another form breaks no rule but that of the form. */
     private static void demandDelta(String call, SetState expected, SetState found) {
-        demandEqual(
-                saysTheSame(expected, found) ? "N1" : Clauses.ofDelta(Meaning.of(expected), Meaning.of(found)),
-                "result of " + call,
-                expected,
-                found);
+        CheckStep.lastAnswer()
+                .judge(() -> demandEqual(
+                        saysTheSame(expected, found) ? "N1" : Clauses.ofDelta(Meaning.of(expected), Meaning.of(found)),
+                        "result of " + call,
+                        expected,
+                        found));
     }
 
     @Example

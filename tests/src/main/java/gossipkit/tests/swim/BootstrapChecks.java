@@ -13,6 +13,7 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
@@ -132,10 +133,12 @@ public class BootstrapChecks {
             }
         }
         Actions actions = member.receive(asker, asker.syncRequest());
-        demandEqual("J2", "the receivers of a Sync", List.of("node9"), actions.receivers(Sync.class));
-        List<MemberUpdate> view =
-                member.allMembers().stream().map(Member::toUpdate).toList();
-        demandWholeView(actions.messages(Sync.class).get(0), view, deadStrangers);
+        CheckStep.lastCall().judge(() -> {
+            demandEqual("J2", "the receivers of a Sync", List.of("node9"), actions.receivers(Sync.class));
+            List<MemberUpdate> view =
+                    member.allMembers().stream().map(Member::toUpdate).toList();
+            demandWholeView(actions.messages(Sync.class).get(0), view, deadStrangers);
+        });
     }
 
     /** The model would not do here: this asks only that the Sync agrees with the view, even with a wrong one. */

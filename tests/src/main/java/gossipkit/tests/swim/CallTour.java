@@ -4,6 +4,7 @@ import gossipkit.sim.ProtocolCrash;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.swim.RefutationChecks.Carrier;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
@@ -43,8 +44,8 @@ final class CallTour {
     /** Returns the crash that ended the tour, if any, so that it hides nothing that was observed before. */
     Optional<ProtocolCrash> play(int calmPeriods) {
         try {
-            observe("bootstrap with one seed", member.bootstrap(List.of(SENDER.address())));
-            observe("the first Sync", member.learns(others));
+            observe("bootstrap with one seed", () -> member.bootstrap(List.of(SENDER.address())));
+            observe("the first Sync", () -> member.learns(others));
             everyCall();
             call("waiting for the suspicions to end", () -> member.advance(Duration.ofSeconds(70)));
             for (int period = 0; period < calmPeriods; period++) {
@@ -134,13 +135,15 @@ final class CallTour {
     }
 
     private void call(String description, Supplier<Actions> call) {
-        observe(description, Actions.ifWritten(call));
+        observe(description, () -> Actions.ifWritten(call));
     }
 
-    private void observe(String description, Actions actions) {
-        observer.accept(
-                description,
-                actions.and(
-                        Actions.ifWritten(() -> member.advance(member.config().probeInterval()))));
+    private void observe(String description, Supplier<Actions> call) {
+        CheckStep.begin()
+                .judge(() -> observer.accept(
+                        description,
+                        call.get()
+                                .and(Actions.ifWritten(
+                                        () -> member.advance(member.config().probeInterval())))));
     }
 }

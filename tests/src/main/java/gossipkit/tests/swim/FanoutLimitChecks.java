@@ -13,6 +13,7 @@ import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
@@ -63,6 +64,11 @@ public class FanoutLimitChecks {
                     "an update in a message from tick(), since there is news",
                     tick);
         }
+        Actions last = tick;
+        CheckStep.lastCall().judge(() -> demandWithinTheFanout(last, others));
+    }
+
+    private static void demandWithinTheFanout(Actions tick, List<Peer> others) {
         demand(
                 "G3.at-most-fanout",
                 tick.sends().size() <= TERSE.fanout(),
@@ -90,11 +96,12 @@ public class FanoutLimitChecks {
             @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 1, max = 9) int others) {
         Scene scene = Scene.start(TERSE.withFanout(fanout)).learns(Peer.numbers(2, others + 1));
 
+        CheckStep firstTick = CheckStep.nextCall();
         Actions first = scene.during(() -> scene.answeredTicks(1));
         scene.answeredTicks(1);
 
-        scene.expect(
-                () -> assertThat(first.sends()).as("messages in the first tick").hasSize(Math.min(fanout, others)));
+        firstTick.judge(() -> scene.expect(
+                () -> assertThat(first.sends()).as("messages in the first tick").hasSize(Math.min(fanout, others))));
     }
 
     /**
@@ -140,12 +147,13 @@ public class FanoutLimitChecks {
         Actions tick = SoloMember.start(TERSE).among(others).tick();
 
         Pinged.in(tick, "P1.one-ping-per-tick");
-        demand(
-                "G1.max-piggyback",
-                tick.messages(Ping.class).stream()
-                        .allMatch(ping -> ping.updates().size() < others.size()),
-                "at most maxPiggyback = 1 update in a message",
-                "a Ping with the updates of all " + others.size() + " new members");
+        CheckStep.lastCall()
+                .judge(() -> demand(
+                        "G1.max-piggyback",
+                        tick.messages(Ping.class).stream()
+                                .allMatch(ping -> ping.updates().size() < others.size()),
+                        "at most maxPiggyback = 1 update in a message",
+                        "a Ping with the updates of all " + others.size() + " new members"));
     }
 
     @Example
@@ -169,9 +177,10 @@ public class FanoutLimitChecks {
         Actions announcement = scene.during(leaving ? scene::leave : () -> scene.updateMetadata("role", "leader"));
 
         int active = (int) states.stream().filter(Active::is).count();
-        scene.expect(() -> assertThat(announcement.receivers(Gossip.class))
-                .as("receivers of the announcement")
-                .hasSize(Math.min(fanout, active)));
+        CheckStep.lastCall()
+                .judge(() -> scene.expect(() -> assertThat(announcement.receivers(Gossip.class))
+                        .as("receivers of the announcement")
+                        .hasSize(Math.min(fanout, active))));
     }
 
     @Property(tries = 10)

@@ -31,10 +31,11 @@ record PossibleCause(Optional<RuleBroken> finding) {
                         + ": expected " + broken.expected() + "; found " + broken.found())
                 .orElse("");
         RuleBroken both = new RuleBroken(
-                outcome.clause(),
-                outcome.expected(),
-                outcome.found() + cause,
-                outcome.about().orElse(null));
+                        outcome.clause(),
+                        outcome.expected(),
+                        outcome.found() + cause,
+                        outcome.about().orElse(null))
+                .inPlaceOf(outcome);
         return outcome.isSymptom() ? both.asSymptom() : both;
     }
 }

@@ -7,6 +7,7 @@ import static gossipkit.tests.versions.harness.Values.upTo;
 
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
@@ -135,6 +136,8 @@ public class CompareChecks {
 
     private static void demandOrder(Order expected, Context left, Context right) {
         Register register = Subject.make(Register.class, "a");
-        demandEqual("C1", "compare(" + left + ", " + right + ")", expected, register.compare(left, right));
+        CheckStep.nextCall()
+                .judge(() -> demandEqual(
+                        "C1", "compare(" + left + ", " + right + ")", expected, register.compare(left, right)));
     }
 }

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -111,13 +112,14 @@ final class ReplayCommand extends Subcommand {
         boolean seedIsHidden = target.check().isPresent() && used.hidden();
         List<Told> runs = isolation.with(equipment, subject, (loader, where) -> {
             try (LoadedSubject loaded = loader.load(subject.sources())) {
-                return target.check()
+                List<Told> played = new ArrayList<>(target.check()
                         .map(check -> play(loaded, check, used.value()))
-                        .orElseGet(() -> repeat(loaded, target.tokens()));
+                        .orElseGet(() -> repeat(loaded, target.tokens())));
+                played.set(shownAmong(played), withDetails(loaded, played.get(shownAmong(played))));
+                return played;
             }
         });
-        Told told =
-                runs.stream().filter(one -> !one.result().passed()).findFirst().orElse(runs.get(0));
+        Told told = runs.get(shownAmong(runs));
         page.ifPresent(file -> file.write(
                 ReplayHtml.of(subject.argument(), told.result(), seedIsHidden, hintSteps, Token.isOld(run))));
         show(told, runs, seedIsHidden, hintSteps);
@@ -157,7 +159,7 @@ final class ReplayCommand extends Subcommand {
         SuiteResult result = suite.run(loaded, seed, List.of(check), Progress.NONE);
         Explainer explainer =
                 new Explainer(equipment.checks().apply(subject.lab()), equipment.settings(), suite.killSwitch());
-        return List.of(told(loaded, explainer.minimised(loaded, result.checks()).get(0), result.printed()));
+        return List.of(new Told(explainer.minimised(loaded, result.checks()).get(0), result.printed()));
     }
 
     private List<Told> repeat(LoadedSubject loaded, List<Token> tokens) {
@@ -165,17 +167,25 @@ final class ReplayCommand extends Subcommand {
         List<Told> runs = new ArrayList<>();
         for (Token token : tokens) {
             try (PrintedOutput printed = new PrintedOutput(subject.lab())) {
-                runs.add(told(loaded, replay.withCalls(loaded, replay.run(loaded, token)), printed.text()));
+                runs.add(new Told(replay.withCalls(loaded, replay.run(loaded, token)), printed.text()));
             }
         }
         return runs;
     }
 
-    /** Only a page shows the state after each call. */
-    private Told told(LoadedSubject loaded, CheckResult result, String printed) {
-        CheckResult shown =
-                html == null ? result : equipment.replay(subject.lab()).withStates(loaded, result);
-        return new Told(shown, printed);
+    /** The index of the first run that fails, or else 0. */
+    private static int shownAmong(List<Told> runs) {
+        return IntStream.range(0, runs.size())
+                .filter(index -> !runs.get(index).result().passed())
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** A failure is shown as a report shows its first one. Of a run that passes, only a page shows more. */
+    private Told withDetails(LoadedSubject loaded, Told told) {
+        return told.result().passed() && html == null
+                ? told
+                : new Told(equipment.replay(subject.lab()).withStatesAndFields(loaded, told.result()), told.printed());
     }
 
     private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {

@@ -42,10 +42,11 @@ public final class Contradictions {
 
     /** A line for each contradiction in any failure of a report. */
     public static List<String> in(GradeReport report) {
-        return report.failures().stream()
+        Stream<String> inTexts = report.failures().stream()
                 .filter(check -> check.message().isPresent())
                 .flatMap(check -> in(report.lab(), check).stream())
-                .map(contradiction -> report.subject() + ", " + contradiction)
+                .map(contradiction -> report.subject() + ", " + contradiction);
+        return Stream.concat(inTexts, MarkedSteps.disagreementsIn(report).stream())
                 .toList();
     }
 

@@ -50,6 +50,10 @@ class FailureRecordsOfKitTest {
         return labs().flatMap(Lab::withEachSetOfChecks);
     }
 
+    static Stream<Lab> labsByTheirPages() {
+        return labsInEachMarking().filter(lab -> lab.marking() == Marking.PAGE);
+    }
+
     @ParameterizedTest
     @MethodSource("labsInEachMarking")
     @Tag("ci")
@@ -98,6 +102,23 @@ class FailureRecordsOfKitTest {
 
         assertThat(sample).allSatisfy(mutant -> assertAsRecorded(mutant, expectations));
         System.out.println(lab + ", sentences after \"expected\": " + expectations.counts());
+    }
+
+    /** The pass above has the default marking. This one takes the same sample. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("labsByTheirPages")
+    @Tag("weekly")
+    void withThePagesChecksEachDiagramMarksWhatItsTextBlames(Lab lab) {
+        open(lab);
+
+        assertThat(System.getProperty("lab") == null ? lastOfEachTask() : mutants)
+                .allSatisfy(mutant -> {
+                    try (LoadedSubject subject =
+                            kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
+                        assertThat(MarkedSteps.disagreementsIn(grader.gradeTasks(subject, FailureRecord.SEED)))
+                                .isEmpty();
+                    }
+                });
     }
 
     private List<KnownMutant> lastOfEachTask() {

@@ -3,13 +3,16 @@ package gossipkit.grading.endtoend.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.diagram.DiagramCall;
+import gossipkit.grading.core.diagram.Drawing;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,40 @@ class FailureDetailsTest {
                 """);
 
         assertThat(text)
-                .containsPattern("add\\((\\w+)\\).*\n +\\d+  > add\\(\\.\\.\\.\\) of \\w printed: adding \\1\n");
+                .containsPattern("add\\((\\w+)\\).*\n( +~ .*\n)* +\\d+  > add\\(\\.\\.\\.\\) of \\w printed: adding \\1\n");
+    }
+
+    @Test
+    void onlyTheFirstFailureShowsWhichOwnFieldsEachStepChanges() throws Ungradable {
+        GradeReport report = grade(
+                "sets",
+                "merge",
+                "Dot added = new Dot(id, seen.highest(id) + 1);",
+                "Dot added = new Dot(id, seen.highest(id) + 2);");
+        CheckReport first = report.diagnosis().firstFailure().orElseThrow().first();
+
+        assertThat(first.diagram().orElseThrow().text()).containsPattern("~ alive: \\{} -> \\{\\w:2=\"\\w+\"}");
+        assertThat(report.allFailures())
+                .hasSizeGreaterThan(1)
+                .filteredOn(check -> new Drawing(check.diagram().orElseThrow()).showsFields())
+                .containsExactly(first);
+    }
+
+    /** The model sees that a tick was short only when the next one sends what it has passed over. */
+    @Test
+    void aMistakeThatShowsLaterMarksTheCallThatItsTextNames() throws Ungradable {
+        SubjectSources reference = BOTH.find("solution");
+        TreeMap<String, String> files = new TreeMap<>(reference.files());
+        files.replaceAll((_, code) -> code.replace("fanout() - out.messages()", "fanout() - out.messages() - 1"));
+
+        GradeReport report = BOTH.grade(new SubjectSources("ada", reference.lab(), files), Optional.of("fanout_limit"));
+
+        assertThat(report.allFailures())
+                .filteredOn(check -> check.message().orElseThrow().text().contains("from the tick at 0 ms"))
+                .isNotEmpty()
+                .allSatisfy(check -> assertThat(check.diagram().orElseThrow().text())
+                        .containsPattern("=> +0  o.*tick")
+                        .doesNotContainPattern("=> +1000"));
     }
 
     @Test

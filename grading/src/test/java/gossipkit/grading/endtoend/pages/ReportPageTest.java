@@ -65,8 +65,10 @@ class ReportPageTest {
         assertThat(browser.find(".score").getText())
                 .contains("90.0 of 100", "not passed", "no indirect probe (classic mistake A)");
         assertThat(browser.find(".first").getText()).contains("What broke first", "rule P4", "expected", "found");
-        assertThat((Long) browser.run(
-                        "return Math.round(document.querySelector('.first svg').getBoundingClientRect().bottom)"))
+        assertThat(
+                        (Long)
+                                browser.run(
+                                        "return Math.round(document.querySelector('.first .breaks .said').getBoundingClientRect().bottom)"))
                 .isLessThan(900);
     }
 
@@ -85,7 +87,7 @@ class ReportPageTest {
         browser.open(report, 390, "light");
 
         assertThat((Long) browser.run(
-                        "return Math.round(document.querySelector('.first svg').getBoundingClientRect().top)"))
+                        "return Math.round(document.querySelector('.first .narrow').getBoundingClientRect().top)"))
                 .isLessThan(800);
         browser.unfold();
         assertThat(browser.find("main").getText()).containsOnlyOnce("replay indirect_probe.silence-asks-the-relays");
@@ -95,7 +97,7 @@ class ReportPageTest {
     void theStepThatBreaksTheRuleIsMarked() {
         browser.open(report);
 
-        assertThat(browser.all(".first .step.breaks"))
+        assertThat(browser.all(".first .wide .step.breaks"))
                 .singleElement()
                 .satisfies(step -> assertThat(step.getText()).contains("►", "node4: ALIVE -> SUSPECT"));
     }
@@ -105,8 +107,22 @@ class ReportPageTest {
         browser.open(report, 390, "light");
 
         assertThat(browser.all("[aria-labelledby=first] .step-notes li"))
-                .hasSameSizeAs(browser.all("[aria-labelledby=first] .step"))
+                .hasSameSizeAs(browser.all("[aria-labelledby=first] .narrow .step"))
                 .allMatch(note -> note.isDisplayed() && note.getRect().x + note.getRect().width <= 390);
+    }
+
+    @Test
+    void onAPhoneThePictureIsNotShrunkAndARowOfTheListSelectsItsStep() {
+        browser.open(report, 390, "light");
+        WebElement picture = browser.find(".first .narrow");
+        assertThat(picture.getRect().width).isEqualTo(Integer.parseInt(picture.getDomAttribute("width")));
+        assertThat(picture.getRect().x + picture.getRect().width).isLessThanOrEqualTo(390);
+
+        browser.find(".first .step-notes .breaks").click();
+
+        assertThat(browser.all(".first .narrow .step.breaks:focus")).hasSize(1);
+        assertThat(browser.all(".first .step-notes .selected.breaks")).hasSize(1);
+        assertThat(browser.find(".first .told").getText()).contains("node4: ALIVE -> SUSPECT", "~ ");
     }
 
     @Test
@@ -207,7 +223,7 @@ class ReportPageTest {
                     .containsPattern(
                             "(?s)(FAILED|CRASHED).*rule [A-Z]\\d.*found.*Hint.*Run it again\ngrading/kit replay \\S+ mutant:");
         }
-        assertThat(browser.all(".items svg .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
+        assertThat(browser.all(".items svg.wide .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
         assertThat(browser.find(".first").getText()).contains("Essential: the task scores 0");
     }
 
@@ -233,7 +249,7 @@ class ReportPageTest {
         browser.run("arguments[0].focus()", scroll);
         browser.press(Keys.TAB);
 
-        assertThat(told.getText()).isEqualTo("0 ms, node2 to node1, Sync: node2..node6 ALIVE@0");
+        assertThat(told.getText()).startsWith("0 ms, node2 to node1, Sync: node2..node6 ALIVE@0\n~ ");
         browser.run("document.activeElement.blur()");
         browser.point(".first .step:nth-of-type(4) .label");
         assertThat(told.getText()).startsWith("0 ms, node1 to node6, node5, Gossip: ");

@@ -45,7 +45,8 @@ final class ExpectedAnswer {
             } catch (RuleBroken broken) {
                 Letter letter = arrival.letter();
                 String when = "after " + letter.to() + " got " + Words.of(letter.message()) + ": ";
-                return Optional.of(new RuleBroken(broken.clause(), when + broken.expected(), broken.found()));
+                return Optional.of(arrival.step()
+                        .blame(new RuleBroken(broken.clause(), when + broken.expected(), broken.found())));
             }
         }
         return Optional.empty();

@@ -9,6 +9,7 @@ import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage;
 import gossipkit.repair.Replica;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -149,14 +150,15 @@ public final class Replicas implements Run {
     public List<Letter> deliver(Letter letter) {
         Arrival arrival = arrive(letter);
         show(letter.to(), () -> Tree.merged(arrival.before(), letter.entries()));
-        new ExpectedAnswer(config, referee, arrival).demand();
+        arrival.step().judge(new ExpectedAnswer(config, referee, arrival)::demand);
         delivered.add(arrival);
         arrival.answer().forEach(listener);
         return arrival.answer();
     }
 
     /** What a replica held before a message and after it, and what it answered. */
-    record Arrival(Letter letter, Map<String, Entry> before, Map<String, Entry> after, List<Letter> answer) {}
+    record Arrival(
+            Letter letter, Map<String, Entry> before, Map<String, Entry> after, List<Letter> answer, CheckStep step) {}
 
     /** A message arrives, and no rule is asked. */
     Arrival arrive(Letter letter) {
@@ -167,7 +169,7 @@ public final class Replicas implements Run {
                 name, "handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
         Map<String, Entry> after = entries(name);
         Words.changes(log.now(), name, before, after).forEach(log::add);
-        return new Arrival(letter, before, after, sent(name, actions, after));
+        return new Arrival(letter, before, after, sent(name, actions, after), CheckStep.lastCall());
     }
 
     /** A message that the check has written arrives, as if it came from a replica. */

@@ -1,6 +1,7 @@
 package gossipkit.tests.sets.harness;
 
 import gossipkit.sets.SetReplica;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
@@ -38,7 +39,7 @@ public final class Demands {
             Holdings.offer(() -> Holdings.of(replica.toString(), present(found), present(expected)));
             RuleBroken broken = Contrast.broken(
                     Clauses.ofElements(rule, !found.containsAll(expected)), "elements of " + replica, expected, found);
-            throw symptom.test(found) ? broken.asSymptom() : broken;
+            throw CheckStep.lastAnswer().blame(symptom.test(found) ? broken.asSymptom() : broken);
         }
     }
 

@@ -7,6 +7,7 @@ import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.Active;
@@ -113,11 +114,12 @@ final class WatchedCluster {
         if (!crashed.contains(removed) && !hasLeft && !left.contains(step.member())) {
             String action = state.map(now -> "declared " + removed + " " + now)
                     .orElse("dropped " + removed + " from its view as if it were dead");
-            recordOrThrow(
-                    Harm.FALSE_DEATH,
-                    removed,
-                    "at " + step.atMillis() + " ms, " + step.member() + " " + action + ", but " + removed
-                            + " was running at that time; " + circumstances);
+            CheckStep.lastCall()
+                    .judge(() -> recordOrThrow(
+                            Harm.FALSE_DEATH,
+                            removed,
+                            "at " + step.atMillis() + " ms, " + step.member() + " " + action + ", but " + removed
+                                    + " was running at that time; " + circumstances));
         }
     }
 

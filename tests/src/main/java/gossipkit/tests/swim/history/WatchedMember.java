@@ -211,6 +211,6 @@ final class WatchedMember {
     }
 
     private Call result(Actions actions) {
-        return new Call(member.clock(), actions, member.allMembers());
+        return new Call(member.clock(), actions, member.allMembers(), CheckStep.lastCall());
     }
 }

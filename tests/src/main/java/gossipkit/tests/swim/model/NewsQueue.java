@@ -138,9 +138,11 @@ final class NewsQueue {
                 + " was still queued";
         List<Send> sent = tick.call().actions().sends();
         if (sent.size() < tick.due()) {
-            Clause.G3_FANOUT_IS_USED.note(referee, tick.due() + " messages from" + when, Wording.count(sent));
+            Clause.G3_FANOUT_IS_USED.noteOf(
+                    tick.call(), referee, tick.due() + " messages from" + when, Wording.count(sent));
         } else {
-            Clause.G2_PING_CARRIES_NEWS.note(referee, "an update in the Ping of" + when, "a Ping without updates");
+            Clause.G2_PING_CARRIES_NEWS.noteOf(
+                    tick.call(), referee, "an update in the Ping of" + when, "a Ping without updates");
         }
     }
 

@@ -4,6 +4,7 @@ import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
@@ -63,7 +64,7 @@ public final class Demands {
         if (!expected.equals(found)) {
             RuleBroken broken = Contrast.broken(
                     clause.apply(found), "values that read() of " + register + " returns", expected, found);
-            throw symptom.test(found) ? broken.asSymptom() : broken;
+            throw CheckStep.lastAnswer().blame(symptom.test(found) ? broken.asSymptom() : broken);
         }
     }
 
@@ -74,18 +75,22 @@ public final class Demands {
      */
     public static void demandValue(String rule, Register register, Bytes value) {
         List<Bytes> found = register.read().values();
-        demand(rule, found.contains(value), value + " among the values that read() returns", found);
+        CheckStep.lastAnswer()
+                .judge(() ->
+                        demand(rule, found.contains(value), value + " among the values that read() returns", found));
     }
 
     /** Demands the context that {@code read()} returns. */
     public static void demandContext(String rule, String what, Context expected, Register register) {
-        demandEqual(rule, what, expected, register.read().context());
+        CheckStep.nextCall()
+                .judge(() -> demandEqual(rule, what, expected, register.read().context()));
     }
 
     /** Rule A1: write or delete should have returned that context. */
     public static void demandAnswer(String what, Context expected, Context found) {
         if (!expected.equals(found)) {
-            throw Contrast.broken(Clauses.ofAnswer(expected, found), what, expected, found);
+            throw CheckStep.lastAnswer()
+                    .blame(Contrast.broken(Clauses.ofAnswer(expected, found), what, expected, found));
         }
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.core.compiler;
 import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.host.Statics;
 import gossipkit.grading.remote.host.SubmissionLoader;
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,6 +16,9 @@ public record LocalMember(Object object, Statics statics, SubmissionLoader submi
 
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method == FieldWatch.REQUEST) {
+            return statics.changedFieldsOf(object);
+        }
         statics.enter();
         try {
             return HeldObjectCounter.isAskedBy(method) ? statics.footprintOf(object) : method.invoke(object, arguments);

@@ -6,6 +6,7 @@ import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A run as a small space-time diagram, time downwards, before it is drawn: a column for each member, an arrow for each
@@ -89,27 +90,44 @@ public record Diagram(
         return numbered(unit, row.call().map(DiagramCall::number), text);
     }
 
+    /** The call that a row belongs to. What a call leads to may take further rows, of the same member and instant. */
+    Optional<DiagramCall> callOf(int number) {
+        DiagramRow row = rows.get(number);
+        boolean continues = number > 0
+                && (row.mark() == DiagramRow.LIFE || row.mark() == DiagramRow.BELIEF)
+                && row.leftOutBefore() == 0
+                && rows.get(number - 1).at() == row.at()
+                && rows.get(number - 1).column().equals(row.column());
+        return row.call().or(() -> continues ? callOf(number - 1) : Optional.empty());
+    }
+
+    /** Whether that row shows where the run fails: it belongs to a call that is at fault, or is the moment of failure. */
+    public boolean marks(int row) {
+        return rows.get(row).mark() == DiagramRow.FAILURE
+                || callOf(row).filter(DiagramCall::breaksRule).isPresent();
+    }
+
     /**
      * The diagram of a run; empty if there is nothing to draw.
      *
      * @param about the member whose story it tells, or none if it tells all
      */
     public static Optional<Diagram> of(Story story, Optional<String> about) {
-        return of(story, about, List.of(), List.of(), List.of());
+        return of(story, about, List.of(), List.of(), Optional.empty());
     }
 
     /**
      * The diagram of a run, with what the subject printed and with its recorded calls.
      *
-     * @param blamedCalls the ordinals of the calls to mark
+     * @param failed what to mark; empty if the run has not failed
      */
     public static Optional<Diagram> of(
             Story story,
             Optional<String> about,
             List<CallOutput> prints,
             List<RecordedCall> calls,
-            List<Integer> blamedCalls) {
-        return new DiagramReader(story, prints, calls, blamedCalls).read(about, /* breaksGuarantee= */ false);
+            Optional<FailedStep> failed) {
+        return new DiagramReader(story, prints, calls, failed).read(about, /* breaksGuarantee= */ false);
     }
 
     /** The diagram of a run that breaks a guarantee. Of a long run it keeps the turning points, not just the end. */
@@ -118,8 +136,8 @@ public record Diagram(
             Optional<String> about,
             List<CallOutput> prints,
             List<RecordedCall> calls,
-            List<Integer> blamedCalls) {
-        return new DiagramReader(story, prints, calls, blamedCalls).read(about, /* breaksGuarantee= */ true);
+            Optional<FailedStep> failed) {
+        return new DiagramReader(story, prints, calls, failed).read(about, /* breaksGuarantee= */ true);
     }
 
     static String legible(String text) {
@@ -129,6 +147,12 @@ public record Diagram(
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
         return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of(), beliefs);
+    }
+
+    /** The same without the changes to the subject's own fields. */
+    public Diagram withoutFields() {
+        List<DiagramRow> bare = rows.stream().map(DiagramRow::withoutFields).toList();
+        return new Diagram(header, unit, members, notes, bare, rowsInAll, printed, beliefs);
     }
 
     /** What was printed just above that row; below the last row, for the number of rows. */
@@ -141,11 +165,16 @@ public record Diagram(
         return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed, beliefs);
     }
 
-    /** The end of this diagram: as many rows as fit into so many lines, but at least those from the last call on. */
+    /** The end of this diagram: as many rows as fit into so many lines, but at least the last call and the mark. */
     public Diagram end(int linesMax, int columns) {
         Diagram end = this;
+        int lastBlamed = IntStream.range(0, rows.size())
+                .filter(row ->
+                        rows.get(row).call().filter(DiagramCall::breaksRule).isPresent())
+                .max()
+                .orElse(rows.size() - 1);
         for (int first = 1;
-                first < rows.size()
+                first <= lastBlamed
                         && !rows.get(first - 1).lastCall()
                         && end.text(columns).lines().count() > linesMax;
                 first++) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param held the member's state after the call, changed entries first; empty if it is unknown
  * @param moreHeld how many entries are left out
  * @param breaksRule whether it is part of the step that the check blames
+ * @param fields the changes to the subject's own fields, a line each; empty if there are none, or they were not read
  */
 public record DiagramCall(
         int number,
@@ -23,7 +24,8 @@ public record DiagramCall(
         Optional<Integer> setBy,
         Optional<List<Entry>> held,
         int moreHeld,
-        boolean breaksRule) {
+        boolean breaksRule,
+        List<String> fields) {
 
     private static final int ENTRIES_MAX = 12;
     private static final String NOTHING = "-";
@@ -31,7 +33,7 @@ public record DiagramCall(
     /** One entry of a member's state. {@code before} is its earlier value, if the call has changed it. */
     public record Entry(String name, String value, Optional<String> before) {}
 
-    static DiagramCall of(StoryCallMatcher.Call call, boolean breaksRule) {
+    static DiagramCall of(StoryCallMatcher.Call call) {
         Optional<List<Entry>> all = call.state().map(DiagramCall::entries);
         return new DiagramCall(
                 call.number(),
@@ -40,7 +42,8 @@ public record DiagramCall(
                 call.setBy(),
                 all.map(entries -> entries.stream().limit(ENTRIES_MAX).toList()),
                 Math.max(0, all.map(List::size).orElse(0) - ENTRIES_MAX),
-                breaksRule);
+                call.blamed(),
+                call.fields().stream().map(Diagram::legible).toList());
     }
 
     private static List<Entry> entries(RecordedCall.State state) {
@@ -60,6 +63,10 @@ public record DiagramCall(
                 Diagram.legible(name),
                 Diagram.legible(after),
                 before.equals(after) ? Optional.empty() : Optional.of(Diagram.legible(before)));
+    }
+
+    DiagramCall withoutFields() {
+        return new DiagramCall(number, member, timers, setBy, held, moreHeld, breaksRule, List.of());
     }
 
     /** Whether the call has changed an entry of the member's state. */

@@ -25,17 +25,17 @@ final class DiagramReader {
     private final Story story;
     private final List<CallOutput> prints;
     private final List<RecordedCall> calls;
-    private final List<Integer> blamedCalls;
+    private final Optional<FailedStep> failed;
 
-    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls, List<Integer> blamedCalls) {
+    DiagramReader(Story story, List<CallOutput> prints, List<RecordedCall> calls, Optional<FailedStep> failed) {
         this.story = story;
         this.prints = prints;
         this.calls = calls;
-        this.blamedCalls = blamedCalls;
+        this.failed = failed;
     }
 
     Optional<Diagram> read(Optional<String> about, boolean breaksGuarantee) {
-        List<Row> all = RowReader.rows(story, calls, 0);
+        List<Row> all = RowReader.rows(story, calls, failed, 0);
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -44,9 +44,10 @@ final class DiagramReader {
             return Optional.of(diagram(select(all, true, about, breaksGuarantee), unknown(), rowsInAll));
         }
         Story.Prelude prelude = story.prelude();
-        List<Row> rest = RowReader.rows(story, calls, prelude.events());
+        List<Row> rest = RowReader.rows(story, calls, failed, prelude.events());
         int earlier = all.size() - rest.size();
-        if (earlier < PRELUDE_MIN) {
+        boolean failsInPrelude = all.stream().anyMatch(row -> row.isMarked() && row.event() < prelude.events());
+        if (earlier < PRELUDE_MIN || failsInPrelude) {
             return Optional.of(diagram(select(all, false, about, breaksGuarantee), unknown(), rowsInAll));
         }
         boolean whole = story.alone() && Selection.fits(rest, Diagram.WHOLE_ROWS_MAX);
@@ -119,7 +120,7 @@ final class DiagramReader {
                 columns(row.down(), members),
                 shortened.apply(row.text(members)),
                 row.lastCall(),
-                row.begins().map(call -> DiagramCall.of(call, blamedCalls.contains(call.ordinal()))));
+                row.begins().map(DiagramCall::of));
     }
 
     private static DiagramArrow arrow(Arrow arrow, List<String> members) {

@@ -38,6 +38,8 @@ public record DiagramRow(
     public static final char CRASH = '#';
     /** Something done to the cluster. */
     public static final char NOTE = '*';
+    /** The moment at which a check fails that blames no call. Such a row has no column. */
+    public static final char FAILURE = '=';
 
     /** Makes the text legible, and safe to print. */
     public DiagramRow {
@@ -53,6 +55,16 @@ public record DiagramRow(
     /** The timers that its call sets or handles; empty if there are none. */
     public String timers() {
         return call.map(DiagramCall::timers).orElse("");
+    }
+
+    /** The changes that its call has made to the subject's own fields, a line each. */
+    public List<String> fields() {
+        return call.map(DiagramCall::fields).orElse(List.of());
+    }
+
+    DiagramRow withoutFields() {
+        return new DiagramRow(
+                leftOutBefore, at, column, mark, arrow, down, text, lastCall, call.map(DiagramCall::withoutFields));
     }
 
     /** Its text, followed by its timers. */

@@ -9,12 +9,13 @@ import java.util.List;
 /**
  * A diagram in ASCII: a column for the time, one for each member, and the text at the right. {@code o} is a call,
  * {@code !} a change in a member, {@code #} a crash, {@code X} a lost message, {@code *} something done to the cluster,
- * {@code >} a printed line.
+ * {@code >} a printed line. {@code =>} marks where the run fails, and {@code ~} a change of the subject's own fields.
  */
 final class DiagramText {
 
     static final int WIDTH_MAX = 110;
 
+    private static final String MARK = "=>";
     private static final int TEXT_WIDTH_MIN = 30;
     private static final int BESIDE_WIDTH_MIN = 24;
     private static final int ROW_CHARS_MAX = 300;
@@ -68,7 +69,8 @@ final class DiagramText {
                 lines.addAll(note(row.gapText()));
             }
             diagram.printedBefore(number).forEach(line -> lines.add(draw(line)));
-            lines.addAll(draw(row));
+            lines.addAll(draw(row, diagram.marks(number) ? MARK : ""));
+            row.fields().forEach(change -> lines.addAll(drawField(change)));
         }
         diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.add(draw(line)));
         return Harmless.withoutCommands(String.join("\n", lines));
@@ -95,10 +97,11 @@ final class DiagramText {
     }
 
     /** Text that does not fit goes on in further lines; where the columns leave little room, it stands below them. */
-    private List<String> draw(DiagramRow row) {
+    private List<String> draw(DiagramRow row, String mark) {
         char[] line = lifelines(row).toCharArray();
         String time = Long.toString(row.at());
-        put(line, Math.max(0, TIME_WIDTH - 2 - time.length()), time);
+        put(line, 0, mark);
+        put(line, Math.max(mark.length(), TIME_WIDTH - 2 - time.length()), time);
         row.column().ifPresent(column -> line[at(column)] = row.mark());
         boolean labelled = row.arrow().map(arrow -> drawArrow(line, arrow)).orElse(true);
         String label = labelled ? "" : row.arrow().map(DiagramArrow::label).orElse("");
@@ -117,6 +120,13 @@ final class DiagramText {
         }
         List<String> lines = wrapped(lifelines(row), text);
         lines.set(0, columns + lines.get(0).substring(line.length));
+        return lines;
+    }
+
+    /** A change of a field crosses the columns, as a printed line does. */
+    private List<String> drawField(String change) {
+        List<String> lines = wrapped(" ".repeat(TIME_WIDTH + 4), change);
+        lines.set(0, " ".repeat(TIME_WIDTH + 2) + "~ " + lines.getFirst().stripLeading());
         return lines;
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A diagram with a place for everything, in pixels. */
+/** A diagram with a place for everything, in pixels. A phone gets narrow columns, and the texts in a list below them. */
 public final class Drawing {
 
     /** The height of a row. */
@@ -29,8 +29,18 @@ public final class Drawing {
     private static final int MARGIN = 32;
     private static final int PAGE_WIDTH = 950;
 
-    /** A phone can still be read if it shrinks a picture of this width to fit. */
-    private static final int PHONE_WIDTH_MAX = 560;
+    /** The height of a line about a field. */
+    private static final int FIELD = 15;
+
+    private static final int FIELD_X = TIME_WIDTH + MARGIN / 2;
+
+    private static final int PHONE_WIDTH = 356;
+    private static final int PHONE_TIME_WIDTH = 84;
+    private static final int PHONE_PITCH_MIN = 52;
+    private static final int PHONE_LABEL_CHARS_MAX = 16;
+
+    /** The room at the right of a phone's columns, for the numbers of the calls. */
+    private static final int PHONE_KEY_WIDTH = 56;
 
     private static final double CHAR_WIDTH = 7.3;
 
@@ -39,6 +49,7 @@ public final class Drawing {
 
     private final Diagram diagram;
     private final List<DiagramRow> rows;
+    private final boolean forPhone;
     private final int columns;
     private final int pitch;
     private final int[] ys;
@@ -71,7 +82,12 @@ public final class Drawing {
     public record Printed(int y, PrintedLine line) {}
 
     public Drawing(Diagram diagram) {
+        this(diagram, /* forPhone= */ false);
+    }
+
+    private Drawing(Diagram diagram, boolean forPhone) {
         this.diagram = diagram;
+        this.forPhone = forPhone;
         rows = diagram.rows();
         columns = diagram.members().size();
         int wordLengthMax = Stream.concat(
@@ -80,7 +96,9 @@ public final class Drawing {
                 .mapToInt(String::length)
                 .max()
                 .orElse(0);
-        pitch = Math.min(PITCH_MAX, Math.max(PITCH_MIN, width(wordLengthMax) + MARGIN));
+        int wide = Math.clamp(width(wordLengthMax) + MARGIN, PITCH_MIN, PITCH_MAX);
+        int narrow = (PHONE_WIDTH - PHONE_TIME_WIDTH - PHONE_KEY_WIDTH) / Math.max(1, columns - 1);
+        pitch = forPhone ? Math.clamp(narrow, PHONE_PITCH_MIN, wide) : wide;
         ys = new int[rows.size()];
         int y = HEAD;
         for (int row = 0; row < ys.length; row++) {
@@ -88,10 +106,38 @@ public final class Drawing {
                 gaps.add(new Gap(y + ROW / 2, rows.get(row).gapText()));
                 y += ROW;
             }
-            y = placePrinted(diagram.printedBefore(row), y) + ROW;
-            ys[row] = y - ROW / 2;
+            y = placePrinted(diagram.printedBefore(row), y);
+            ys[row] = y + ROW / 2;
+            y += height(rows.get(row));
         }
         height = placePrinted(diagram.printedBefore(ys.length), y) + ROW / 4;
+    }
+
+    /** The same run for a narrow screen. */
+    public Drawing onPhone() {
+        return new Drawing(diagram, /* forPhone= */ true);
+    }
+
+    public boolean isForPhone() {
+        return forPhone;
+    }
+
+    int height(DiagramRow row) {
+        return ROW + (forPhone ? 0 : FIELD * row.fields().size());
+    }
+
+    /** The changes of fields in that row. They are long, so they cross the columns, as printed lines do. */
+    List<Step.FieldLine> fields(int row) {
+        List<String> changes = rows.get(row).fields();
+        int top = y(row) + FIELD + (rows.get(row).timers().isEmpty() ? ROW / 6 : ROW / 3);
+        int charsMax = (int) ((PAGE_WIDTH - FIELD_X - MARGIN) / CHAR_WIDTH);
+        return IntStream.range(0, changes.size())
+                .mapToObj(line -> new Step.FieldLine(
+                        FIELD_X,
+                        top + line * FIELD,
+                        Harmless.line("~ " + changes.get(line), charsMax),
+                        changes.get(line)))
+                .toList();
     }
 
     /** What is shown of the text of that row. */
@@ -130,6 +176,9 @@ public final class Drawing {
 
     /** Returns where they end. */
     private int placePrinted(List<PrintedLine> lines, int top) {
+        if (forPhone) {
+            return top;
+        }
         for (int line = 0; line < lines.size(); line++) {
             printed.add(new Printed(top + line * PRINTED + PRINTED / 2, lines.get(line)));
         }
@@ -160,6 +209,15 @@ public final class Drawing {
         return rows.stream().flatMap(row -> row.call().stream()).anyMatch(DiagramCall::breaksRule);
     }
 
+    /** Whether the moment of the failure is marked, since the check blames no call. */
+    public boolean marksMoment() {
+        return rows.stream().anyMatch(row -> row.mark() == DiagramRow.FAILURE);
+    }
+
+    public boolean showsFields() {
+        return rows.stream().anyMatch(row -> !row.fields().isEmpty());
+    }
+
     /** A column for each member. */
     public List<Lifeline> lifelines() {
         return IntStream.range(0, columns).mapToObj(this::lifeline).toList();
@@ -170,7 +228,7 @@ public final class Drawing {
         int from = HEAD;
         for (int row = 0; row < rows.size(); row++) {
             DiagramRow here = rows.get(row);
-            int to = y(row) + ROW / 2;
+            int to = y(row) - ROW / 2 + height(here);
             if (!here.down().contains(column)) {
                 boolean crash = here.mark() == DiagramRow.CRASH
                         && here.column().filter(c -> c == column).isPresent();
@@ -184,7 +242,7 @@ public final class Drawing {
     }
 
     int x(int column) {
-        return TIME_WIDTH + column * pitch;
+        return (forPhone ? PHONE_TIME_WIDTH : TIME_WIDTH) + column * pitch;
     }
 
     int y(int row) {
@@ -195,10 +253,13 @@ public final class Drawing {
         // A lone member's messages reach nobody, at its right.
         boolean sendsAlone =
                 columns == 1 && rows.stream().anyMatch(row -> row.arrow().isPresent());
-        return x(columns - 1) + MARGIN + (sendsAlone ? pitch : 0);
+        return x(columns - 1) + (forPhone ? MARGIN / 2 : MARGIN) + (sendsAlone ? pitch : 0);
     }
 
     public int width() {
+        if (forPhone) {
+            return Math.max(PHONE_WIDTH, textX() - MARGIN / 2 + PHONE_KEY_WIDTH);
+        }
         int textLengthMax = rows.stream()
                 .mapToInt(row -> Math.max(text(row).length(), timers(row).length()))
                 .max()
@@ -207,16 +268,13 @@ public final class Drawing {
                 .mapToInt(one -> one.line().text().length())
                 .max()
                 .orElse(0);
-        return Math.max(textX() + width(textLengthMax), TIME_WIDTH + width(printedLengthMax)) + MARGIN;
-    }
-
-    /** Whether a phone has room for the notes beside the columns. Otherwise it lists them below the picture. */
-    public boolean fitsPhone() {
-        return width() <= PHONE_WIDTH_MAX;
-    }
-
-    public int widthOnPhone() {
-        return fitsPhone() ? width() : textX() + MARGIN;
+        int fieldLengthMax = IntStream.range(0, rows.size())
+                .flatMap(row ->
+                        fields(row).stream().mapToInt(line -> line.shown().length()))
+                .max()
+                .orElse(0);
+        int crossing = Math.max(TIME_WIDTH + width(printedLengthMax), FIELD_X + width(fieldLengthMax));
+        return Math.max(textX() + width(textLengthMax), crossing) + MARGIN;
     }
 
     public int height() {
@@ -224,8 +282,13 @@ public final class Drawing {
     }
 
     /** How many characters fit between neighbouring columns. */
-    int charsBetweenColumns() {
-        return (int) ((pitch - MARGIN) / CHAR_WIDTH) + 1;
+    private int charsBetweenColumns() {
+        return forPhone ? (int) (pitch / CHAR_WIDTH) : (int) ((pitch - MARGIN) / CHAR_WIDTH) + 1;
+    }
+
+    /** A row has one label, so on a phone it may cross the columns. */
+    int labelCharsMax() {
+        return forPhone ? PHONE_LABEL_CHARS_MAX : charsBetweenColumns();
     }
 
     /** Where a message ends that nobody receives: short of the next column. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.diagram;
 
 import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param timers the timers that the call has set
  * @param fired the name of the timer that it handles, if it handles one
  * @param state empty if the object's state was not queried
+ * @param fields what it has changed in the subject's own fields, if they were read: {@code pending: {7=node3} -> {}}
  */
 public record RecordedCall(
         int number,
@@ -25,10 +27,20 @@ public record RecordedCall(
         String method,
         List<Timer> timers,
         Optional<String> fired,
-        Optional<State> state) {
+        Optional<State> state,
+        List<String> fields) {
 
     public record Timer(String name, Duration delay) {}
 
     /** The object's state before and after a call, as texts by key. */
-    public record State(Map<String, String> before, Map<String, String> after) {}
+    public record State(Map<String, String> before, Map<String, String> after) {
+
+        /** The keys that the call has removed, sorted. */
+        List<String> forgotten() {
+            return before.keySet().stream()
+                    .filter(key -> !after.containsKey(key))
+                    .sorted(Names.BY_NAME)
+                    .toList();
+        }
+    }
 }

@@ -50,9 +50,30 @@ record Row(
         return new Row(event, at, member, mark, arrow, changes, call, done, down, outcome, true, begins);
     }
 
+    /** The same with the entries that its call has dropped from the member's state, which no action reports. */
+    Row withForgotten() {
+        List<Event.Changed> all = new ArrayList<>(changes);
+        begins.ifPresent(begun ->
+                begun.forgotten().forEach(key -> all.add(new Event.Changed(at, begun.member(), key, "forgotten"))));
+        return all.size() == changes.size()
+                ? this
+                : new Row(
+                        event, at, member, DiagramRow.BELIEF, arrow, all, call, done, down, outcome, lastCall, begins);
+    }
+
+    boolean forgets() {
+        return begins.filter(begun -> !begun.forgotten().isEmpty()).isPresent();
+    }
+
+    /** Whether a call that is at fault begins with it, or it is the moment of the failure. */
+    boolean isMarked() {
+        return mark == DiagramRow.FAILURE
+                || begins.filter(StoryCallMatcher.Call::blamed).isPresent();
+    }
+
     /** Whether it is a tick or a timer that has led to nothing. */
     boolean isIdle() {
-        return !done && arrow.isEmpty() && !outcome.isEmpty();
+        return !done && arrow.isEmpty() && changes.isEmpty() && !outcome.isEmpty();
     }
 
     /**

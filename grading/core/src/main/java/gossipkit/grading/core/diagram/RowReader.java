@@ -31,8 +31,8 @@ final class RowReader {
     private int pendingNumber;
     private int number;
 
-    private RowReader(Story story, List<RecordedCall> recorded) {
-        this.calls = StoryCallMatcher.of(story, recorded);
+    private RowReader(Story story, List<RecordedCall> recorded, List<Integer> blamed) {
+        this.calls = StoryCallMatcher.of(story, recorded, blamed);
         this.story = story;
         this.fates = new Fates(story.events());
         int last = story.events().size() - 1;
@@ -45,16 +45,19 @@ final class RowReader {
     /**
      * The rows of a run.
      *
+     * @param failed what to mark; empty if the run has not failed
      * @param first the number of the first event to be read; before it nobody was down
      */
-    static List<Row> rows(Story story, List<RecordedCall> calls, int first) {
-        RowReader reader = new RowReader(story, calls);
+    static List<Row> rows(Story story, List<RecordedCall> calls, Optional<FailedStep> failed, int first) {
+        RowReader reader =
+                new RowReader(story, calls, failed.map(FailedStep::calls).orElse(List.of()));
         for (reader.number = first; reader.number < story.events().size(); reader.number++) {
             reader.read(story.events().get(reader.number));
         }
         reader.settlePending();
         reader.settleLastInput();
-        reader.end(story.end());
+        reader.rows.replaceAll(Row::withForgotten);
+        reader.end(story.end(), failed.isPresent());
         return reader.rows;
     }
 
@@ -116,6 +119,10 @@ final class RowReader {
         return calls.containsKey(event) && !calls.get(event).timers().isEmpty();
     }
 
+    private boolean isNotable(int event) {
+        return calls.containsKey(event) && calls.get(event).isNotable();
+    }
+
     /** Whether the event after this arrival is what the receiver did, so that its row can stand for the call. */
     private boolean isAnswered(int arrival) {
         if (!calls.containsKey(arrival)
@@ -145,7 +152,7 @@ final class RowReader {
                 pendingNumber = number;
             }
             case Event.Arrived arrived
-            when number == lastCall || hasTimers(number) && !isAnswered(number) -> addArrival(arrived);
+            when number == lastCall || isNotable(number) && !isAnswered(number) -> addArrival(arrived);
             case Event.Crashed crashed -> {
                 add(note(event.at(), Optional.of(crashed.member()), DiagramRow.CRASH, "crashed"));
                 markDown(crashed.member(), true);
@@ -176,12 +183,12 @@ final class RowReader {
         });
     }
 
-    /** A message that leads to nothing is usual, so that is said of the last one only. */
+    /** A message that leads to nothing is usual, so that is said only of the last one, and of a marked one. */
     private void addOutcome(String outcome) {
         int last = rows.size() - 1;
         if (pending != null) {
             addPending(outcome);
-        } else if (last >= 0 && rows.get(last).lastCall()) {
+        } else if (last >= 0 && (rows.get(last).lastCall() || rows.get(last).isMarked())) {
             rows.set(last, rows.get(last).withOutcome(outcome));
         }
     }
@@ -228,7 +235,7 @@ final class RowReader {
         return call;
     }
 
-    /** In a cluster, a routine call that led to nothing is not worth a line, except for a timer or at the end. */
+    /** In a cluster, a routine call that led to nothing is not worth a line, unless it is notable or at the end. */
     private void settlePending() {
         if (pending == null) {
             return;
@@ -236,7 +243,7 @@ final class RowReader {
         if (!pending.routine()) {
             addPending("");
         } else if (story.alone()
-                || hasTimers(pendingNumber)
+                || isNotable(pendingNumber)
                 || pending.at() == story.events().get(lastCall).at()) {
             addPending(NO_MESSAGE);
         }
@@ -262,8 +269,14 @@ final class RowReader {
     }
 
     /** What is not there at the end is as telling as what is. */
-    private void end(long at) {
-        if (!rows.isEmpty() && rows.get(rows.size() - 1).at() < at) {
+    private void end(long at, boolean hasFailed) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        long last = rows.getLast().at();
+        if (hasFailed && rows.stream().noneMatch(Row::isMarked)) {
+            rows.add(note(Math.max(at, last), Optional.empty(), DiagramRow.FAILURE, "the check fails here"));
+        } else if (last < at) {
             rows.add(note(at, Optional.empty(), DiagramRow.NOTE, "the run ends"));
         }
     }

@@ -5,6 +5,7 @@ import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -23,12 +24,13 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
      * A step, or a printed line. Its text is safe to print.
      *
      * @param member the acting member; empty if there is none
-     * @param last whether the run ended with this step
+     * @param marked whether the run fails at this step
      */
-    public record Line(long at, String member, String text, boolean printed, boolean last) {}
+    public record Line(long at, String member, String text, boolean printed, boolean marked) {}
 
-    public static RunLog of(Story story, List<CallOutput> prints, List<RecordedCall> calls) {
-        List<Row> all = RowReader.rows(story, calls, /* first= */ 0);
+    public static RunLog of(
+            Story story, List<CallOutput> prints, List<RecordedCall> calls, Optional<FailedStep> failed) {
+        List<Row> all = RowReader.rows(story, calls, failed, /* first= */ 0);
         int first = Math.max(0, all.size() - STEPS_MAX);
         Map<Integer, List<PrintedLine>> printed = prints.stream()
                 .flatMap(print -> print.lines(story, all).stream())
@@ -38,18 +40,19 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
             printed.getOrDefault(row, List.of())
                     .forEach(line -> lines.add(new Line(line.at(), "", line.text(), true, false)));
             if (row < all.size()) {
-                lines.add(step(story.unit(), all.get(row), row == all.size() - 1));
+                lines.add(step(story.unit(), all.get(row)));
             }
         }
         return new RunLog(story.unit(), first + story.earlier(), lines);
     }
 
-    private static Line step(String unit, Row row, boolean last) {
+    private static Line step(String unit, Row row) {
         // With the acting member as the only column, a row describes each message in words instead of an arrow.
         String description = ShortHashes.in(row.text(row.member().stream().toList()));
         String text = Diagram.numbered(
                         unit, row.begins().map(StoryCallMatcher.Call::number), Row.joined(description, row.timers()))
                 .stripTrailing();
-        return new Line(row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, last);
+        return new Line(
+                row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, row.isMarked());
     }
 }

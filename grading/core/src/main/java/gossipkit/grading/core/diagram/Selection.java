@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of a run that a reader needs: all of them, if there is room. The last call always stays. */
+/** The rows of a run that a reader needs: all of them, if there is room. The last call and the mark always stay. */
 final class Selection {
 
     /** So many rows at the end are left out only if they are about others. */
@@ -24,9 +24,16 @@ final class Selection {
     /** Enough for a probe through relays, from its Ping to the suspicion. */
     private static final int CONTEXT_ROWS = 14;
 
+    /** A step may have hundreds of calls. So many of them stay. */
+    private static final int MARKED_ROWS = 4;
+
+    /** Nothing else tells that an entry is gone, so the latest rows that do stay. */
+    private static final int FORGETTING_ROWS = 2;
+
     private final List<Row> rows;
     private final int rowsMax;
     private final Set<Row> turningPoints = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Row> decisive = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<String> leftOut = new ArrayList<>();
     private final Map<Row, Integer> gaps = new IdentityHashMap<>();
     private final List<String> members = new ArrayList<>();
@@ -35,6 +42,10 @@ final class Selection {
         this.rows = new ArrayList<>(all);
         this.rowsMax = rowsMax;
         this.turningPoints.addAll(turningPoints);
+        all.stream().filter(Row::lastCall).forEach(decisive::add);
+        all.reversed().stream().filter(Row::isMarked).limit(MARKED_ROWS).forEach(decisive::add);
+        all.reversed().stream().filter(Row::forgets).limit(FORGETTING_ROWS).forEach(decisive::add);
+        this.turningPoints.addAll(decisive);
         if (rows.size() > rowsMax) {
             leaveOut(idleBeforeTheEnd(all), "timer or tick that sent nothing", "timers and ticks that sent nothing");
         }
@@ -144,7 +155,7 @@ final class Selection {
 
     private void leaveOut(Predicate<Row> which, String one, String many) {
         int before = rows.size();
-        rows.removeIf(row -> which.test(row) && !row.lastCall() && !turningPoints.contains(row));
+        rows.removeIf(row -> which.test(row) && !turningPoints.contains(row));
         note(before - rows.size(), one, many);
     }
 
@@ -152,7 +163,7 @@ final class Selection {
     private void leaveOut(Predicate<Row> which, int enough, String one, String many) {
         int before = rows.size();
         for (int i = 0; rows.size() > enough && i < rows.size() - LAST_ROWS; ) {
-            if (which.test(rows.get(i)) && !rows.get(i).lastCall()) {
+            if (which.test(rows.get(i)) && !decisive.contains(rows.get(i))) {
                 rows.remove(i);
             } else {
                 i++;
@@ -167,12 +178,15 @@ final class Selection {
         }
         int from = rowsMax / 3;
         int to = from + rows.size() - rowsMax + 1;
-        for (int call = from; call < to; call++) {
-            if (rows.get(call).lastCall()) {
-                // Its row and the second gap take the room of two rows of the end.
-                cut(call + 1, to + 2);
-                cut(from, call);
-                return;
+        // A row that stays and its gap take the room of two rows of the end.
+        to += 2
+                * (int) rows.subList(from, to).stream()
+                        .filter(decisive::contains)
+                        .count();
+        for (int row = to - 1; row >= from; row--) {
+            if (decisive.contains(rows.get(row))) {
+                cut(row + 1, to);
+                to = row;
             }
         }
         cut(from, to);
@@ -187,7 +201,7 @@ final class Selection {
                 .boxed()
                 .toList();
         List<Integer> keptLatestFirst = Stream.of(
-                        latestFirst.stream().filter(index -> rows.get(index).lastCall()),
+                        latestFirst.stream().filter(index -> decisive.contains(rows.get(index))),
                         latestFirst.stream(),
                         latestFirst.stream().flatMap(this::context))
                 .flatMap(indexes -> indexes)

@@ -9,15 +9,17 @@ import java.util.stream.Collectors;
  * One row of a drawing.
  *
  * @param y where it is
+ * @param height of its background, which begins half a row above that
  * @param time when it is, unless the row before says so
  * @param title everything that it tells
  * @param focusable whether there is more in the title than is to be seen
  * @param textX where its text begins
  * @param text what is said at the right
  * @param timers what is said below that
+ * @param fields the changes to the subject's own fields, below that
  * @param call the number of the call that it belongs to, or nothing
  * @param key {@code [3]} in the first row of that call, unless the time shows its number
- * @param breaksRule whether the check blames that call
+ * @param breaksRule whether the run fails here
  * @param overflows whether it is a decisive row whose text is too long for a page
  * @param mark what stands in a column, if anything does
  * @param shafts its message, to each receiver
@@ -25,12 +27,14 @@ import java.util.stream.Collectors;
  */
 public record Step(
         int y,
+        int height,
         String time,
         String title,
         boolean focusable,
         int textX,
         String text,
         String timers,
+        List<FieldLine> fields,
         String call,
         String key,
         boolean breaksRule,
@@ -69,6 +73,15 @@ public record Step(
      */
     public record Label(int x, int y, String text) {}
 
+    /**
+     * A change to one of the subject's own fields.
+     *
+     * @param x where it begins
+     * @param y of its base line
+     * @param shown as much of the text as the picture has room for
+     */
+    public record FieldLine(int x, int y, String shown, String text) {}
+
     static Step of(Drawing drawing, int number) {
         Diagram diagram = drawing.diagram();
         DiagramRow row = diagram.rows().get(number);
@@ -80,18 +93,21 @@ public record Step(
                 .flatMap(sent -> Shaft.of(sent, drawing, number).stream())
                 .map(shaft -> input ? shaft.endingBeforeMark() : shaft)
                 .toList();
-        Optional<DiagramCall> call = callOf(diagram.rows(), number);
-        boolean breaksRule = call.filter(DiagramCall::breaksRule).isPresent();
+        Optional<DiagramCall> call = diagram.callOf(number);
+        boolean breaksRule = diagram.marks(number);
         return new Step(
                 drawing.y(number),
+                drawing.height(row),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
                 row.arrow().isPresent()
                         || call.isPresent()
+                        || breaksRule
                         || !drawing.text(row).equals(row.text()),
                 drawing.textX(),
                 drawing.text(row),
                 Drawing.timers(row),
+                drawing.fields(number),
                 call.map(one -> Integer.toString(one.number())).orElse(""),
                 diagram.numbered(row, "").strip(),
                 breaksRule,
@@ -103,21 +119,11 @@ public record Step(
                 arrow.map(sent -> label(sent, shafts.get(0), drawing)));
     }
 
-    /** What a call leads to may take further rows, of the same member and instant. */
-    private static Optional<DiagramCall> callOf(List<DiagramRow> rows, int number) {
-        DiagramRow row = rows.get(number);
-        boolean continues = number > 0
-                && (row.mark() == DiagramRow.LIFE || row.mark() == DiagramRow.BELIEF)
-                && rows.get(number - 1).at() == row.at()
-                && rows.get(number - 1).column().equals(row.column());
-        return row.call().or(() -> continues ? callOf(rows, number - 1) : Optional.empty());
-    }
-
     /** On the first piece of the arrow, above the line. */
     private static Label label(DiagramArrow arrow, Shaft first, Drawing drawing) {
         int neighbour = arrow.from() + (first.fromX() < first.toX() ? 1 : -1);
         int x = (drawing.x(arrow.from()) + drawing.x(neighbour)) / 2;
-        return new Label(x, first.yAt(x) - LIFT, Harmless.line(arrow.label(), drawing.charsBetweenColumns()));
+        return new Label(x, first.yAt(x) - LIFT, Harmless.line(arrow.label(), drawing.labelCharsMax()));
     }
 
     private static String title(Diagram diagram, DiagramRow row) {

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 final class StoryCallMatcher {
 
     private final List<Event> events;
+    private final Set<Integer> blamed;
     private final Map<Long, Integer> sendIndexByMessage = new HashMap<>();
     private final Map<Integer, Call> byEvent = new TreeMap<>();
     private final Map<TimerKey, List<Pending>> pending = new HashMap<>();
@@ -26,12 +29,23 @@ final class StoryCallMatcher {
     /** A {@link DiagramCall} with raw texts. Only the few calls that are drawn need to be made safe to print. */
     record Call(
             int number,
-            int ordinal,
+            boolean blamed,
             String member,
             String timers,
             boolean setsTimer,
             Optional<Integer> setBy,
-            Optional<RecordedCall.State> state) {}
+            Optional<RecordedCall.State> state,
+            List<String> fields) {
+
+        List<String> forgotten() {
+            return state.map(RecordedCall.State::forgotten).orElse(List.of());
+        }
+
+        /** Whether it needs a row even if it has returned nothing. */
+        boolean isNotable() {
+            return blamed || !timers.isEmpty() || !forgotten().isEmpty();
+        }
+    }
 
     private record TimerKey(int object, String name) {}
 
@@ -42,7 +56,8 @@ final class StoryCallMatcher {
         }
     }
 
-    private StoryCallMatcher(Story story) {
+    private StoryCallMatcher(Story story, List<Integer> blamed) {
+        this.blamed = new HashSet<>(blamed);
         events = story.events();
         for (int index = 0; index < events.size(); index++) {
             if (events.get(index) instanceof Event.Sent sent) {
@@ -53,7 +68,12 @@ final class StoryCallMatcher {
 
     /** The calls that appear in the story, by the index of their event. */
     static Map<Integer, Call> of(Story story, List<RecordedCall> calls) {
-        StoryCallMatcher matched = new StoryCallMatcher(story);
+        return of(story, calls, List.of());
+    }
+
+    /** @param blamed the ordinals of the calls that are at fault */
+    static Map<Integer, Call> of(Story story, List<RecordedCall> calls, List<Integer> blamed) {
+        StoryCallMatcher matched = new StoryCallMatcher(story, blamed);
         calls.stream()
                 .filter(call -> call.moment().events() > 0
                         && call.moment().events() <= story.events().size())
@@ -111,12 +131,14 @@ final class StoryCallMatcher {
                 index,
                 new Call(
                         call.number(),
-                        call.ordinal(),
+                        calls.stream().map(RecordedCall::ordinal).anyMatch(blamed::contains),
                         member,
                         String.join("; ", timers),
                         !call.timers().isEmpty(),
                         fired.map(Pending::call),
-                        state));
+                        state,
+                        // One call's changes would be taken for those of the whole series.
+                        calls.size() == 1 ? call.fields() : List.of()));
     }
 
     private List<Pending> pendingTimers(RecordedCall call, String name) {

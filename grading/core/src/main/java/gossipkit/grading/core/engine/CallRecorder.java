@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ final class CallRecorder {
     private final Deque<Taken> endedCalls = new ArrayDeque<>();
     private final Map<Object, Integer> callCountByRun = new IdentityHashMap<>();
     private int ordinal;
+    private List<Integer> brokenOff = List.of();
 
     /**
      * A call that has ended, as in {@link RecordedCall}. {@code number} is 0 for a query (a read-only call). {@code
@@ -48,15 +50,22 @@ final class CallRecorder {
             String method,
             List<RecordedCall.Timer> timers,
             Optional<String> fired,
-            Optional<RecordedCall.State> state) {}
+            Optional<RecordedCall.State> state,
+            List<String> fields) {}
 
     /** How many calls have ended, with constructors and queries. */
     int count() {
         return ordinal;
     }
 
+    /** The ordinal of the call that has thrown or returned null, unless the check has gone on with another command. */
+    List<Integer> brokenOff() {
+        return brokenOff;
+    }
+
     void constructed() {
         ordinal++;
+        brokenOff = List.of();
     }
 
     /** Records a call that has ended. A check may play several runs, and then show an earlier one. */
@@ -66,10 +75,16 @@ final class CallRecorder {
             Method method,
             Object[] arguments,
             Object result,
-            Optional<RecordedCall.State> state) {
+            Optional<RecordedCall.State> state,
+            List<String> fields) {
         ordinal++;
 
         boolean query = member.isQuery(method);
+        if (isNoAnswer(method, result)) {
+            brokenOff = List.of(ordinal);
+        } else if (!query) {
+            brokenOff = List.of();
+        }
         if (query && run instanceof TracedRun) {
             return;
         }
@@ -90,7 +105,14 @@ final class CallRecorder {
                 method.getName(),
                 timers(result),
                 fired,
-                state));
+                state,
+                fields));
+    }
+
+    private static boolean isNoAnswer(Method method, Object result) {
+        return result instanceof Throwable
+                || result == null && method.getReturnType() != void.class
+                || result instanceof List<?> actions && actions.stream().anyMatch(Objects::isNull);
     }
 
     /** A check may wrap the same trace in a new run. */
@@ -125,7 +147,8 @@ final class CallRecorder {
                         call.method(),
                         call.timers(),
                         call.fired(),
-                        call.state()));
+                        call.state(),
+                        call.fields()));
             }
         }
         return calls;

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.diagram.FailedStep;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
@@ -91,7 +92,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         Diagnosis found = thrown instanceof RuleAssertionError named
                 ? ofAssertion(named.getCause(), check, Optional.of(named.clause()))
                 : ofAssertion(thrown, check, check.assertedClause());
-        Failure failure = found.failure().needing(Needs.of(thrown)).blaming(CheckStep.blamedBy(thrown));
+        Failure failure =
+                found.failure().needing(Needs.of(thrown)).at(Optional.of(new FailedStep(CheckStep.blamedBy(thrown))));
         return new Diagnosis(found.outcome(), failure, found.kind(), found.fault());
     }
 

@@ -115,7 +115,7 @@ public final class GuardedObject implements InvocationHandler {
         if (recorder == null) {
             return call(proxy, method, arguments);
         }
-        recorder.takePrintedByCheck();
+        recorder.calling(object);
         try {
             Object result = call(proxy, method, arguments);
             recorder.called(object, name, method, arguments, result);

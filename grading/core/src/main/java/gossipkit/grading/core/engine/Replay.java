@@ -3,9 +3,12 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.diagram.CallOutput;
+import gossipkit.grading.core.diagram.DiagramCall;
+import gossipkit.grading.core.diagram.FailedStep;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
@@ -20,6 +23,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Runs one check with the arguments and the seed of a {@link Token}. */
 public final class Replay {
@@ -45,7 +50,7 @@ public final class Replay {
      * @throws GraderFault if the check itself broke down
      */
     public CheckResult run(LoadedSubject subject, Token token) {
-        return run(subject, token, Integer.MAX_VALUE);
+        return run(subject, token, Integer.MAX_VALUE, Set.of());
     }
 
     /**
@@ -55,10 +60,36 @@ public final class Replay {
      * @return the same result, with states in its calls if they could be read
      */
     public CheckResult withStates(LoadedSubject subject, CheckResult shown) {
+        return probed(subject, shown, Set.of());
+    }
+
+    /** As {@link #withStates}, and with the changes that the drawn calls make to the subject's own fields. */
+    public CheckResult withStatesAndFields(LoadedSubject subject, CheckResult shown) {
+        // The fields would give away the inputs of a hidden check.
+        return probed(subject, shown, shown.check().hidden() ? Set.of() : drawnCalls(shown));
+    }
+
+    /** The ordinals of the calls that have a row in the diagram. */
+    private static Set<Integer> drawnCalls(CheckResult shown) {
+        Set<Integer> numbers = CheckReport.of(shown).diagram().stream()
+                .flatMap(diagram -> diagram.rows().stream())
+                .flatMap(row -> row.call().stream())
+                .map(DiagramCall::number)
+                .collect(Collectors.toSet());
+        // The states may give a row to one more call, so a short run has all its calls read.
+        boolean isShort = shown.calls().size() <= RunKind.SHORT_RUN_CALLS_MAX;
+        return shown.calls().stream()
+                .filter(call -> isShort || numbers.contains(call.number()))
+                .map(RecordedCall::ordinal)
+                .collect(Collectors.toSet());
+    }
+
+    private CheckResult probed(LoadedSubject subject, CheckResult shown, Set<Integer> callsWithFields) {
         List<RecordedCall> calls = shown.calls();
         boolean hasQueries = subject.lab().parts().stream()
                 .anyMatch(part -> !part.queries().isEmpty() || part.view().isPresent());
-        if (calls.isEmpty() || !hasQueries || shown.outcome() == Outcome.TIMED_OUT || killSwitch.hasHadEnough()) {
+        boolean readsNothing = calls.isEmpty() || !hasQueries && callsWithFields.isEmpty();
+        if (readsNothing || shown.outcome() == Outcome.TIMED_OUT || killSwitch.hasHadEnough()) {
             return shown;
         }
 
@@ -68,7 +99,7 @@ public final class Replay {
         // The subject has printed the same before.
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
-            CheckResult probed = run(subject, shown.token().orElseThrow(), first);
+            CheckResult probed = run(subject, shown.token().orElseThrow(), first, callsWithFields);
             boolean same = probed.story().equals(shown.story())
                     && probed.failure()
                             .map(Failure::found)
@@ -118,10 +149,10 @@ public final class Replay {
                                 "no such check: " + id + catalogue.lab().noteOnMarking(id)));
     }
 
-    private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
+    private CheckResult run(LoadedSubject subject, Token token, int statesFrom, Set<Integer> callsWithFields) {
         CheckInfo check = find(token.checkId());
         List<Object> arguments = SampleJson.read(token.sample(), check);
-        try (RunRecorder recorder = new RunRecorder(statesFrom)) {
+        try (RunRecorder recorder = new RunRecorder(statesFrom, callsWithFields)) {
             if (check.isPlain()) {
                 OrdinaryTestRun run =
                         new OrdinaryTestRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
@@ -133,7 +164,15 @@ public final class Replay {
                     return diagnosis.get().resultOf(check).withToken(token);
                 }
                 Ran shown = run.shown().orElseGet(() -> Ran.of(Optional.empty(), recorder));
-                return result(check, new Ran(diagnosis, shown.run(), shown.prints(), shown.calls(), shown.state()))
+                return result(
+                                check,
+                                new Ran(
+                                        diagnosis,
+                                        shown.run(),
+                                        shown.prints(),
+                                        shown.calls(),
+                                        shown.state(),
+                                        shown.step()))
                         .withToken(token);
             }
             subject.prepareFor(check.hidden());
@@ -155,18 +194,22 @@ public final class Replay {
             Run run,
             List<CallOutput> prints,
             List<RecordedCall> calls,
-            Optional<StateTable> state) {
+            Optional<StateTable> state,
+            Optional<FailedStep> step) {
 
         /** After an exception the model has not seen the last call, so there is no state to compare. */
         static Ran of(Optional<Diagnosis> diagnosis, RunRecorder recorder) {
             boolean ruleBroken =
                     diagnosis.filter(found -> found.outcome() == Outcome.FAILED).isPresent();
+            // Reading the state makes calls, so the step comes first.
+            Optional<FailedStep> step = recorder.failedStep(diagnosis);
             return new Ran(
                     diagnosis,
                     recorder.finish(),
                     recorder.prints(),
                     recorder.calls(),
-                    ruleBroken ? recorder.state() : Optional.empty());
+                    ruleBroken ? recorder.state() : Optional.empty(),
+                    step);
         }
     }
 
@@ -177,7 +220,8 @@ public final class Replay {
         return new CheckResult(
                 check,
                 ran.diagnosis().map(Diagnosis::outcome).orElse(Outcome.PASSED),
-                ran.diagnosis().map(found -> found.failure().withState(ran.state())),
+                ran.diagnosis()
+                        .map(found -> found.failure().withState(ran.state()).at(ran.step())),
                 Optional.empty(),
                 Optional.of(ran.run()),
                 ran.prints(),

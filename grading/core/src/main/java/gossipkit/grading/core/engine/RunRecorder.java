@@ -3,8 +3,10 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.diagram.CallOutput;
+import gossipkit.grading.core.diagram.FailedStep;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.Limits;
@@ -45,6 +47,8 @@ public final class RunRecorder implements AutoCloseable {
     private final Map<MemberProbe, Map<String, String>> lastStates = new IdentityHashMap<>();
     private final Set<MemberProbe> readWithoutWords = new HashSet<>();
     private final int firstCallWithState;
+    private final Set<Integer> callsWithFields;
+    private final FieldProbe fields = new FieldProbe();
     /** Stands in for the run if the check logs none of its own. */
     private CallStory calls = new CallStory();
 
@@ -55,11 +59,15 @@ public final class RunRecorder implements AutoCloseable {
 
     /** Records calls and output, but reads no states. */
     public RunRecorder() {
-        this(Integer.MAX_VALUE);
+        this(Integer.MAX_VALUE, Set.of());
     }
 
-    /** @param firstCallWithState the ordinal of the first call after which the called object's state is read */
-    RunRecorder(int firstCallWithState) {
+    /**
+     * @param firstCallWithState the ordinal of the first call after which the called object's state is read
+     * @param callsWithFields the ordinals of the calls around which the object's own fields are read
+     */
+    RunRecorder(int firstCallWithState, Set<Integer> callsWithFields) {
+        this.callsWithFields = callsWithFields;
         this.firstCallWithState = firstCallWithState;
         Holdings.takeOffer();
     }
@@ -99,10 +107,25 @@ public final class RunRecorder implements AutoCloseable {
                 .flatMap(before -> now.map(after -> new RecordedCall.State(before, after)));
     }
 
+    /** A call is about to begin. */
+    void calling(InvocationHandler target) {
+        takePrintedByCheck();
+        if (readsFields()) {
+            // What has changed so far is the work of other calls.
+            fields.changes(target);
+        }
+    }
+
+    private boolean readsFields() {
+        return callsWithFields.contains(callRecorder.count() + 1);
+    }
+
     /** Records a call that has ended. {@code result} is what it returned or threw. */
     void called(InvocationHandler target, String object, Method method, Object[] arguments, Object result) {
         calls.add(object, method, arguments, result);
         takePrinted(object, CallName.of(method, arguments));
+        // Where an error such as a stack overflow stops a call is chance, and so are the fields then.
+        List<String> changes = readsFields() && !(result instanceof Error) ? fields.changes(target) : List.of();
         MemberProbe probe = probes.get(target);
         Optional<RecordedCall.State> state = Optional.empty();
         if (probe.isQuery(method)) {
@@ -112,7 +135,7 @@ public final class RunRecorder implements AutoCloseable {
         } else {
             state = readState(probe);
         }
-        callRecorder.add(run(), probe, method, arguments, result, state);
+        callRecorder.add(run(), probe, method, arguments, result, state, changes);
         RunState.current().recorded(callRecorder.count(), !probe.isQuery(method));
     }
 
@@ -185,6 +208,17 @@ public final class RunRecorder implements AutoCloseable {
     /** The calls of the last run. Only a guarded thread, which enforces the limits on a subject, may call this. */
     List<RecordedCall> calls() {
         return callRecorder.of(run());
+    }
+
+    /** What the diagram marks if the run ends in that way. Empty if the calls were made in another process. */
+    Optional<FailedStep> failedStep(Optional<Diagnosis> ending) {
+        if (callRecorder.count() == 0) {
+            return Optional.empty();
+        }
+        Optional<FailedStep> blamed = ending.flatMap(found -> found.outcome() == Outcome.FAILED
+                ? found.failure().step()
+                : Optional.of(new FailedStep(callRecorder.brokenOff())));
+        return Optional.of(blamed.orElse(new FailedStep(List.of())));
     }
 
     /** The most recent output of the last run. */

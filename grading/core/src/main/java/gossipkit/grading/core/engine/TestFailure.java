@@ -100,7 +100,7 @@ public final class TestFailure {
                 .collect(Collectors.joining("\n...\n"));
     }
 
-    private static String withoutProcessDetails(String text) {
+    static String withoutProcessDetails(String text) {
         return NAME_AND_HASH
                 .matcher(ADDRESS_OR_PACKAGE.matcher(text).replaceAll(""))
                 .replaceAll(TestFailure::withoutHash);

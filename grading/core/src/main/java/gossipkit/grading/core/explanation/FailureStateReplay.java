@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Replays the failing runs that a report shows, to add the members' states or the calls of an imported test. */
+/** Replays the failing runs that a report shows, to add the members' states or the calls of an imported test. The first failure also gets the changes to the subject's own fields. */
 final class FailureStateReplay {
 
     private final KillSwitch killSwitch;
@@ -37,7 +37,10 @@ final class FailureStateReplay {
                 .filter(result -> result.check().id().equals(check.id()))
                 .filter(result -> kind.showsMore(check, result, first.equals(Optional.of(check))))
                 .findFirst()
-                .map(result -> replay.withCalls(subject, replay.withStates(subject, result)))
+                .map(result -> first.equals(Optional.of(check))
+                        ? replay.withStatesAndFields(subject, result)
+                        : replay.withStates(subject, result))
+                .map(result -> replay.withCalls(subject, result))
                 .map(result -> CheckReport.of(result).withWorth(check.worth()))
                 .orElse(check));
     }

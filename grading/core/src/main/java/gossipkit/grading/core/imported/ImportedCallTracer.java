@@ -46,7 +46,15 @@ public record ImportedCallTracer(LoadedSubject subject, KillSwitch killSwitch) {
             }
             Moment moment = new Moment(events.size(), number);
             calls.add(new RecordedCall(
-                    number, trace.before() + number, moment, 0, "", List.of(), Optional.empty(), Optional.empty()));
+                    number,
+                    trace.before() + number,
+                    moment,
+                    0,
+                    "",
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of()));
         }
         Story story = new Story("", Diagram.CALLS, events, omittedCalls, trace.calls(), Story.Prelude.NONE);
         return calls.isEmpty() ? result : result.withRun(() -> story).withCalls(calls);

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.diagram.BeliefChart;
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.diagram.FailedStep;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Guarantee;
@@ -84,14 +85,14 @@ public record CheckReport(
 
     private static Optional<Diagram> diagram(Story run, CheckResult result) {
         Optional<String> about = result.failure().flatMap(Failure::about);
-        List<Integer> blamedCalls = result.failure().map(Failure::blamedCalls).orElse(List.of());
+        Optional<FailedStep> step = result.failure().flatMap(Failure::step);
         if (!result.check().isGuarantee() || result.outcome() != Outcome.FAILED) {
-            return Diagram.of(run, about, result.prints(), result.calls(), blamedCalls);
+            return Diagram.of(run, about, result.prints(), result.calls(), step);
         }
         List<String> states = result.run().orElseThrow() instanceof TracedRun traced
                 ? traced.words().states()
                 : List.of();
-        return Diagram.ofBrokenGuarantee(run, about, result.prints(), result.calls(), blamedCalls)
+        return Diagram.ofBrokenGuarantee(run, about, result.prints(), result.calls(), step)
                 .map(diagram -> diagram.with(BeliefChart.of(run, result.calls(), about, states)));
     }
 

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.diagram.FailedStep;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ import java.util.function.UnaryOperator;
  * @param statement the source of the statement at which a visible test of an imported lab has failed
  * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
  * @param arguments the counterexample of a property, as in {@code fanout = 1, members = 3}
- * @param blamedCalls the ordinals of the calls that are at fault; empty if the check blames none
+ * @param step what the diagram of the run marks; empty if the grader has not recorded the calls
  */
 public record Failure(
         Optional<String> rule,
@@ -51,7 +52,7 @@ public record Failure(
         Optional<String> statement,
         Optional<Display> display,
         Optional<String> arguments,
-        List<Integer> blamedCalls) {
+        Optional<FailedStep> step) {
 
     /** What was found: in short, and in lines that keep their white space. */
     public record Display(String summary, String lines) {
@@ -131,7 +132,7 @@ public record Failure(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                Optional.empty());
     }
 
     /** That clause is broken, or that rule. */
@@ -207,9 +208,9 @@ public record Failure(
         return with(copy -> copy.arguments = Optional.of(sample));
     }
 
-    /** This, caused by the calls with those ordinals. */
-    public Failure blaming(List<Integer> ordinals) {
-        return with(copy -> copy.blamedCalls = ordinals);
+    /** This, with what the diagram of its run marks. */
+    public Failure at(Optional<FailedStep> marked) {
+        return with(copy -> copy.step = marked);
     }
 
     private Failure with(Consumer<Copy> change) {
@@ -233,7 +234,7 @@ public record Failure(
                 copy.statement,
                 copy.display,
                 copy.arguments,
-                copy.blamedCalls);
+                copy.step);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -251,6 +252,6 @@ public record Failure(
         private Optional<String> statement = statement();
         private Optional<Display> display = display();
         private Optional<String> arguments = arguments();
-        private List<Integer> blamedCalls = blamedCalls();
+        private Optional<FailedStep> step = step();
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Host;
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import gossipkit.grading.remote.wire.Frames;
 import gossipkit.net.Bytes;
@@ -46,6 +47,7 @@ final class HostJar {
         add(jar, Frames.class);
 
         add(jar, MemberJvm.class);
+        add(jar, FieldWatch.class);
         add(jar, ConcurrentTreeMap.class);
         add(jar, ClassReader.class);
         add(jar, ClassRemapper.class);

@@ -31,11 +31,6 @@ public sealed interface Subject {
         return !(this instanceof AtPath);
     }
 
-    /** How the code's author names it on their own machine. For a learner's submission, that is the exercise folder. */
-    default String localArgument() {
-        return isOfKit() ? argument() : Starter.argumentFor(lab());
-    }
-
     /** Refuses a learner's code in a tests-only lab. Its teacher may still run the checks on the reference and mutants. */
     default void requireGradableBy(String command) {
         if (this instanceof Starter || this instanceof AtPath) {

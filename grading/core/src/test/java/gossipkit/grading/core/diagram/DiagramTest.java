@@ -357,7 +357,7 @@ class DiagramTest {
     }
 
     private Diagram ofBrokenGuarantee(Optional<String> about) {
-        return Diagram.ofBrokenGuarantee(SwimWords.run(trace).story(), about, List.of(), List.of(), List.of())
+        return Diagram.ofBrokenGuarantee(SwimWords.run(trace).story(), about, List.of(), List.of(), Optional.empty())
                 .orElseThrow();
     }
 

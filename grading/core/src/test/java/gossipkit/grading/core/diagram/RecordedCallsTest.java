@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What diagrams and charts make of the recorded calls of a run. */
@@ -115,11 +116,62 @@ class RecordedCallsTest {
         fires(0, "a");
         fires(1, "a");
         fires(2, "a");
-        Diagram blamed = Diagram.of(story(), Optional.empty(), List.of(), calls, List.of(2, 3))
+        Diagram blamed = Diagram.of(
+                        story(), Optional.empty(), List.of(), calls, Optional.of(new FailedStep(List.of(2, 3))))
                 .orElseThrow();
 
         assertThat(new Drawing(blamed).steps()).map(Step::breaksRule).containsExactly(false, true, true);
         assertThat(new Drawing(diagram()).marksStep()).isFalse();
+    }
+
+    @Test
+    void aMarkedCallStaysInALongRunThatGoesOnAfterIt() {
+        IntStream.range(0, 400).forEach(at -> fires(at, "a"));
+
+        Diagram diagram = failing(200);
+
+        assertThat(marked(diagram)).singleElement().asString().contains("199", "[200]");
+        assertThat(marked(diagram.end(5, 80))).hasSize(1);
+        assertThat(diagram.rows()).hasSizeLessThan(Diagram.LINES_MAX);
+    }
+
+    @Test
+    void aFailureThatBlamesNoDrawnCallMarksTheEndOfTheRun() {
+        fires(0, "a");
+
+        for (Diagram diagram : List.of(failing(), failing(7))) {
+            assertThat(marked(diagram)).singleElement().asString().endsWith("the check fails here");
+            assertThat(new Drawing(diagram).marksMoment()).isTrue();
+        }
+        assertThat(marked(diagram())).isEmpty();
+    }
+
+    @Test
+    void aCallThatDropsAnEntryShowsThatItIsForgotten() {
+        IntStream.range(0, 200).forEach(at -> fires(at, "a"));
+        RecordedCall.State state = new RecordedCall.State(Map.of("b", "DEAD@0", "c", "UP@0"), Map.of("c", "UP@0"));
+        call(200, "a", List.of(), Optional.empty(), Optional.of(state));
+        IntStream.range(201, 400).forEach(at -> fires(at, "a"));
+
+        assertThat(diagram().text())
+                .containsPattern("200  ! +\\[201] b: forgotten; act\\(\\)")
+                .doesNotContain("c: ");
+    }
+
+    @Test
+    void aPhoneHasRoomForFiveColumns() {
+        List.of("a", "b", "c", "d", "e").forEach(member -> fires(0, member));
+
+        assertThat(new Drawing(diagram()).onPhone().width()).isLessThanOrEqualTo(360);
+    }
+
+    private Diagram failing(Integer... blamed) {
+        return Diagram.of(story(), Optional.empty(), List.of(), calls, Optional.of(new FailedStep(List.of(blamed))))
+                .orElseThrow();
+    }
+
+    private static List<String> marked(Diagram diagram) {
+        return diagram.text().lines().filter(line -> line.startsWith("=>")).toList();
     }
 
     private void sets(long at, String member, long millis) {
@@ -148,7 +200,15 @@ class RecordedCallsTest {
         events.add(new Event.Called(at, member, "act()", false));
         int number = calls.size() + 1;
         calls.add(new RecordedCall(
-                number, number, new Moment(events.size(), at), member.charAt(0), "act", timers, fired, state));
+                number,
+                number,
+                new Moment(events.size(), at),
+                member.charAt(0),
+                "act",
+                timers,
+                fired,
+                state,
+                List.of()));
     }
 
     private Story story() {
@@ -156,7 +216,7 @@ class RecordedCallsTest {
     }
 
     private Diagram diagram() {
-        return Diagram.of(story(), Optional.empty(), List.of(), calls, List.of())
+        return Diagram.of(story(), Optional.empty(), List.of(), calls, Optional.empty())
                 .orElseThrow();
     }
 

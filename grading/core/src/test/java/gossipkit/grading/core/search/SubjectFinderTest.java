@@ -380,18 +380,6 @@ class SubjectFinderTest {
     }
 
     @Test
-    void atHomeASubmissionIsTheLearnersClassOfItsLab() throws IOException {
-        write("alice/GossipProtocol.java", PROTOCOL);
-        write("bob/VersionedRegister.java", "class VersionedRegister {}");
-
-        assertThat(finder.parse(folder.resolve("alice").toString()).localArgument())
-                .isEqualTo("exercise");
-        assertThat(finder.parse(folder.resolve("bob").toString()).localArgument())
-                .isEqualTo("versions");
-        assertThat(finder.parse("solution:versions").localArgument()).isEqualTo("solution:versions");
-    }
-
-    @Test
     void aPathIsReadOnceWhenItIsParsed() throws Exception {
         write("bob/VersionedRegister.java", "class VersionedRegister {}");
         Subject subject = finder.parse(folder.resolve("bob").toString());

@@ -77,9 +77,9 @@ public record Example(String check, String message, String found, Optional<Diagr
         return run.map(Diagram::text);
     }
 
-    /** What was printed may tell who the author is. */
+    /** What was printed, and the names of the fields, may tell who the author is. */
     private static Optional<Diagram> run(CheckReport failure) {
-        return failure.diagram().map(Diagram::withoutPrinted);
+        return failure.diagram().map(Diagram::withoutPrinted).map(Diagram::withoutFields);
     }
 
     private static String found(CheckReport failure) {

@@ -266,7 +266,7 @@ public final class Verification {
                 : StarterCode.of(subjects.kit(), lab).selectionOf(Ungradable.orFault(subject::sources));
         GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
         int hints = Labs.of(lab.id()).terms().hints().orElse(1);
-        return ReportFiles.ofGrade(here, ReplayCommands.ofGrade(subject), hints).entrySet().stream()
+        return ReportFiles.ofGrade(here, ReplayCommands.ofUser(subject.argument()), hints).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();

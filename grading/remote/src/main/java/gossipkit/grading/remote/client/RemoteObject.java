@@ -3,6 +3,7 @@ package gossipkit.grading.remote.client;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.HeldObjectCounter;
 import gossipkit.grading.remote.host.ObjectMethods;
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Contract;
 import gossipkit.grading.remote.wire.Contract.Operation;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public final class RemoteObject implements InvocationHandler {
 
     private static final Codec INSTANT = Codec.of(Instant.class);
+    private static final Codec LINES = Codec.of(FieldWatch.REQUEST.getGenericReturnType());
     private static final InstantSource NO_CLOCK = InstantSource.fixed(Instant.EPOCH);
 
     private final Place place;
@@ -78,6 +80,9 @@ public final class RemoteObject implements InvocationHandler {
         }
         if (HeldObjectCounter.isAskedBy(method)) {
             return call(Protocol.FOOTPRINT, () -> "counting the objects", request -> {}, Decoder::i64);
+        }
+        if (method == FieldWatch.REQUEST) {
+            return call(Protocol.CHANGED_FIELDS, () -> "reading the fields", request -> {}, LINES::read);
         }
         Operation operation = contract.operation(method);
         if (operation != contract.view() || !shortcuts) {
@@ -172,7 +177,10 @@ public final class RemoteObject implements InvocationHandler {
         Supplier<String> whole = () -> text.get() + " of " + name;
         return place.pipe()
                 .exchange(whole, answer -> {
-                    place.recording().add(text, request, start, answer);
+                    // A second run compares the recorded answers, and a verdict must not depend on the fields.
+                    if (call != Protocol.CHANGED_FIELDS) {
+                        place.recording().add(text, request, start, answer);
+                    }
                     Result<T> result = Result.of(answer, contract, whole, value);
                     if (withView) {
                         view = Result.of(

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Contract;
 import gossipkit.grading.remote.wire.Contract.Operation;
@@ -24,6 +25,7 @@ final class Calls {
     private static final MethodType ANY_METHOD = MethodType.methodType(Object.class, Object.class, Object[].class);
     private static final Object[] NO_ARGUMENTS = {};
     private static final Codec INSTANT = Codec.of(Instant.class);
+    private static final Codec LINES = Codec.of(FieldWatch.REQUEST.getGenericReturnType());
 
     private final Contract contract;
     private final MethodHandle constructor;
@@ -177,6 +179,9 @@ final class Calls {
         }
         if (call == Protocol.FOOTPRINT) {
             return to -> to.i64(object.statics().footprintOf(object.itself()));
+        }
+        if (call == Protocol.CHANGED_FIELDS) {
+            return to -> LINES.write(to, object.statics().changedFieldsOf(object.itself()));
         }
         if (call < Protocol.FIRST_METHOD) {
             int collection = from.i32();

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -33,6 +34,11 @@ final class JdkInternals {
         } catch (ReflectiveOperationException anotherJava) {
             return Optional.empty();
         }
+    }
+
+    /** A watch that can look into the JDK's collections. The lookup itself is given to nobody else. */
+    static FieldWatch newFieldWatch() {
+        return new FieldWatch(LOOKUP);
     }
 
     /** The value of a field of any class of the JDK; null if it cannot be read. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.host.fields.FieldWatch;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -7,8 +8,11 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -52,6 +56,7 @@ public final class Statics {
     private final Statics interrupted;
 
     private int loading;
+    private FieldWatch fieldWatch;
 
     Statics(MemberJvm jvm) {
         this(jvm, null);
@@ -75,6 +80,16 @@ public final class Statics {
     /** How many objects the member with these fields holds. */
     public long footprintOf(Object member) {
         return HeldObjectCounter.of(member, cells.values());
+    }
+
+    /** What has changed in the member with these static fields since this was last asked: see {@link FieldWatch}. */
+    public List<String> changedFieldsOf(Object member) {
+        if (fieldWatch == null) {
+            fieldWatch = JdkInternals.newFieldWatch();
+        }
+        SortedMap<String, Object> values = new TreeMap<>();
+        cells.forEach((name, cell) -> values.put(name.substring(name.lastIndexOf('/') + 1), Array.get(cell, 0)));
+        return fieldWatch.changes(member, values);
     }
 
     /** The JVM runs the initialiser of that class. It does so once, so no member may see what it writes. */

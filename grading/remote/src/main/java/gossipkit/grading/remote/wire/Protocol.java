@@ -7,7 +7,7 @@ package gossipkit.grading.remote.wire;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 12;
+    public static final int VERSION = 13;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -67,8 +67,11 @@ public final class Protocol {
     /** Forgets the known endless loops. It has no answer. */
     public static final int FORGET_LOOPS = 8;
 
+    /** Asks which fields of an object have changed, and is answered with a list of lines. */
+    public static final int CHANGED_FIELDS = 9;
+
     /** The first method of the {@link Contract}; the others follow. */
-    public static final int FIRST_METHOD = 9;
+    public static final int FIRST_METHOD = 10;
 
     private Protocol() {}
 }

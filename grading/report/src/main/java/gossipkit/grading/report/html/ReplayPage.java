@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.diagram.RunLog;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.report.text.FailureText;
 import java.util.Optional;
 
@@ -24,7 +25,8 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
     public static ReplayPage of(
             String subject, CheckResult result, CheckReport check, int hintSteps, boolean oldToken) {
         Optional<RunLog> log = result.story()
-                .map(story -> RunLog.of(story, result.prints(), result.calls()))
+                .map(story -> RunLog.of(
+                        story, result.prints(), result.calls(), result.failure().flatMap(Failure::step)))
                 .filter(steps -> !steps.lines().isEmpty());
         return new ReplayPage(
                 Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps, oldToken);

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.search.Subject;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,14 +26,7 @@ public record ReplayCommands(KitCommand kit, String subject, Optional<ReplayComm
         return new ReplayCommands(KitCommand.IN_FILES, subject);
     }
 
-    /** For the files of {@code kit grade}. */
-    public static ReplayCommands ofGrade(Subject subject) {
-        return subject.isOfKit()
-                ? ofUser(subject.argument())
-                : ofSubmission(subject.localArgument(), Optional.of(Path.of(subject.argument())));
-    }
-
-    /** For the user who has started this process. */
+    /** For the user who has started this process, and has named the subject in that way. */
     public static ReplayCommands ofUser(String subject) {
         KitCommand kit = course().map(PathOrder::withSlashes)
                 .map(KitCommand.IN_FILES::withCourse)

@@ -36,6 +36,11 @@ for (const kind of ["pointerover", "focusin"]) {
     if (kind === "pointerover" && figure.querySelector(".step:focus")) return;
     figure.querySelector(".told").textContent = shape.querySelector("title").textContent;
     for (const held of figure.querySelectorAll(".held")) held.hidden = held.dataset.after !== shape.dataset.call;
+    if (kind === "focusin") {
+      for (const note of figure.querySelectorAll(".step-notes li")) {
+        note.classList.toggle("selected", note.dataset.row === shape.dataset.row);
+      }
+    }
     // The details stick to the bottom of the window, where they must not cover the step.
     const bottom = shape.querySelector("rect").getBoundingClientRect().bottom;
     const covered = bottom > figure.querySelector(".chosen").getBoundingClientRect().top;
@@ -43,11 +48,21 @@ for (const kind of ["pointerover", "focusin"]) {
   });
 }
 
+// A row of the list selects its step, in the picture that this screen shows.
+document.addEventListener("click", (event) => {
+  const note = event.target.closest(".step-notes [data-row]");
+  if (!note || !getSelection().isCollapsed) return;
+  const steps = note.closest("figure").querySelectorAll(`.step[data-row="${note.dataset.row}"]`);
+  const step = [...steps].find((one) => one.getBoundingClientRect().height > 0);
+  step.focus({ preventScroll: true });
+  step.scrollIntoView({ block: "center", inline: "start" });
+});
+
 // The arrow keys go from step to step.
 document.addEventListener("keydown", (event) => {
   const move = { ArrowUp: -1, ArrowDown: 1 }[event.key];
   if (!move || !event.target.matches(".run .step")) return;
-  const steps = [...event.target.parentElement.querySelectorAll(".step[tabindex]")];
+  const steps = [...event.target.parentElement.querySelectorAll('.step[tabindex="0"]')];
   steps[steps.indexOf(event.target) + move]?.focus();
   event.preventDefault();
 });
