@@ -1,6 +1,7 @@
 package gossipkit.tests.sets;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.sets.harness.Demands.demandCounter;
 
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
@@ -33,20 +34,20 @@ public class CounterChecks {
         b.decrement();
         b.merge(a.state());
         b.merge(a.state());
-        demandEqual("C3", "counter of b", 1L, b.counter());
+        demandCounter("C3", "counter of b", 1, b);
         a.merge(b.state());
-        demandEqual("C3", "counter of a", 1L, a.counter());
+        demandCounter("C3", "counter of a", 1, a);
     }
 
     @Example
     @Check(rules = "C2")
     void aTotalMayBeNegative() {
         SetReplica a = Subject.make(SetReplica.class, "a");
-        demandEqual("C2", "counter at first", 0L, a.counter());
+        demandCounter("C2", "counter at first", 0, a);
         a.decrement();
-        demandEqual("C2", "counter after a decrement", -1L, a.counter());
+        demandCounter("C2", "counter after a decrement", -1, a);
         a.increment();
-        demandEqual("C2", "counter after an increment", 0L, a.counter());
+        demandCounter("C2", "counter after an increment", 0, a);
     }
 
     @Example
@@ -72,8 +73,8 @@ public class CounterChecks {
         b.merge(a.state());
         b.merge(old);
         a.merge(old);
-        demandEqual("C3", "counter of b", 2L, b.counter());
-        demandEqual("C3", "counter of a", 2L, a.counter());
+        demandCounter("C3", "counter of b", 2, b);
+        demandCounter("C3", "counter of a", 2, a);
     }
 
     @Example
@@ -91,7 +92,7 @@ public class CounterChecks {
         after.decrement();
         after.increment();
         b.merge(after.state());
-        demandEqual("C3", "counter of b", 2L, b.counter());
+        demandCounter("C3", "counter of b", 2, b);
     }
 
     @Property(tries = Scripts.TRIES)

@@ -2,6 +2,7 @@ package gossipkit.tests.sets;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.sets.harness.Demands.demandCounter;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
 import gossipkit.sets.Dot;
@@ -60,9 +61,9 @@ public class DeltasChecks {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
         Meaning told = pass(a.increment(), b).and(pass(a.increment(), b));
-        demandEqual(told.increments().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 2L, b.counter());
+        demandCounter(told.increments().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 2, b);
         told = told.and(pass(a.decrement(), b)).and(pass(a.decrement(), b));
-        demandEqual(told.decrements().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 0L, b.counter());
+        demandCounter(told.decrements().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 0, b);
     }
 
     @Example

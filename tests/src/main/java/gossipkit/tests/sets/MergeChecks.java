@@ -9,6 +9,7 @@ import gossipkit.sets.Dot;
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
@@ -186,7 +187,9 @@ public class MergeChecks {
     }
 
     private static void demandAnswer(boolean changed, String merged, boolean answer) {
-        demandEqual(Clauses.ofAnswer(changed), "the result of the merge of " + merged, changed, answer);
+        CheckStep.lastAnswer()
+                .judge(() -> demandEqual(
+                        Clauses.ofAnswer(changed), "the result of the merge of " + merged, changed, answer));
     }
 
     @Property(tries = Scripts.TRIES)

@@ -105,9 +105,8 @@ public final class MarkedSteps {
     private void requireCall(LongPredicate when, String words) {
         require(
                 marked.stream()
-                                .anyMatch(row -> row.isCall()
-                                        && when.test(row.at())
-                                        && containsIgnoringCase(row.text(), words))
+                                .anyMatch(row ->
+                                        row.isCall() && when.test(row.at()) && containsIgnoringCase(row.text(), words))
                         && marked.stream().allMatch(row -> when.test(row.at())),
                 "the mark is not on \"" + words + "\" at that time");
     }

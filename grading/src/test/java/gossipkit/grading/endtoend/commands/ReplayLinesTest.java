@@ -79,7 +79,10 @@ class ReplayLinesTest {
         String replayed = KitRun.of("replay", runAndSubject[0], runAndSubject[1], "--isolation", "none")
                 .ending(1);
 
-        String found = check.path(check.has("found") ? "found" : "message").asString().replaceFirst("(?s).*found: ", "");
-        assertThat(replayed).contains(id + "  " + check.path("outcome").asString()).containsIgnoringWhitespaces(found);
+        String found =
+                check.path(check.has("found") ? "found" : "message").asString().replaceFirst("(?s).*found: ", "");
+        assertThat(replayed)
+                .contains(id + "  " + check.path("outcome").asString())
+                .containsIgnoringWhitespaces(found);
     }
 }

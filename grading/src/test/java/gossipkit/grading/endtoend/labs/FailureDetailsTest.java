@@ -4,18 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.diagram.DiagramCall;
 import gossipkit.grading.core.diagram.Drawing;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
+import gossipkit.tests.sets.CounterChecks;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure shows the member's state and what it printed, with the same bytes at home and in a sandbox. */
 @Tag("ci")
@@ -54,7 +63,8 @@ class FailureDetailsTest {
                 """);
 
         assertThat(text)
-                .containsPattern("add\\((\\w+)\\).*\n( +~ .*\n)* +\\d+  > add\\(\\.\\.\\.\\) of \\w printed: adding \\1\n");
+                .containsPattern(
+                        "add\\((\\w+)\\).*\n( +~ .*\n)* +\\d+  > add\\(\\.\\.\\.\\) of \\w printed: adding \\1\n");
     }
 
     @Test
@@ -73,21 +83,27 @@ class FailureDetailsTest {
                 .containsExactly(first);
     }
 
-    /** The model sees that a tick was short only when the next one sends what it has passed over. */
-    @Test
-    void aMistakeThatShowsLaterMarksTheCallThatItsTextNames() throws Ungradable {
-        SubjectSources reference = BOTH.find("solution");
-        TreeMap<String, String> files = new TreeMap<>(reference.files());
-        files.replaceAll((_, code) -> code.replace("fanout() - out.messages()", "fanout() - out.messages() - 1"));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fieldsAreReadOnlyForAVisibleCheck(boolean hidden) throws Ungradable {
+        SubjectSources code = BOTH.find("solution:sets");
+        List<Class<?>> checks = List.of(CounterChecks.class);
+        CheckCatalogue catalogue =
+                new CheckCatalogue(code.lab(), hidden ? List.of() : checks, hidden ? checks : List.of());
+        Replay replay =
+                new Replay(catalogue, new KillSwitch(SuiteSettings.explaining().tryLimit()));
 
-        GradeReport report = BOTH.grade(new SubjectSources("ada", reference.lab(), files), Optional.of("fanout_limit"));
+        try (LoadedSubject subject = new Subjects().load(code)) {
+            CheckResult run = replay.run(
+                    subject,
+                    Replay.token(
+                            catalogue.check("counter.a-total-may-be-negative").orElseThrow(), 1, List.of()));
 
-        assertThat(report.allFailures())
-                .filteredOn(check -> check.message().orElseThrow().text().contains("from the tick at 0 ms"))
-                .isNotEmpty()
-                .allSatisfy(check -> assertThat(check.diagram().orElseThrow().text())
-                        .containsPattern("=> +0  o.*tick")
-                        .doesNotContainPattern("=> +1000"));
+            assertThat(replay.withStatesAndFields(subject, run).calls())
+                    .isNotEmpty()
+                    .matches(calls ->
+                            calls.stream().allMatch(call -> call.fields().isEmpty()) == hidden);
+        }
     }
 
     @Test

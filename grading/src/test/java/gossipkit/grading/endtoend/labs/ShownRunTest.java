@@ -13,9 +13,12 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,25 @@ class ShownRunTest {
                         .toList();
 
         assertThat(marked).hasSize(step == null ? 0 : 1).allMatch(title -> title.contains(step));
+    }
+
+    /** The model sees that a tick was short only when the next one sends what it has passed over. */
+    @Test
+    void aMistakeThatShowsLaterMarksTheCallThatItsTextNames() throws Ungradable {
+        SubjectSources reference = new Subjects().find("solution").base();
+        TreeMap<String, String> files = new TreeMap<>(reference.files());
+        files.replaceAll((_, code) -> code.replace("fanout() - out.messages()", "fanout() - out.messages() - 1"));
+
+        LoadedSubject subject = new Subjects().load(new SubjectSources("ada", Swim.LAB, files));
+        GradeReport report = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining())
+                .grade(subject, 1, Optional.of(Swim.item("fanout_limit")));
+
+        assertThat(report.allFailures())
+                .filteredOn(check -> check.message().orElseThrow().text().contains("from the tick at 0 ms"))
+                .isNotEmpty()
+                .allSatisfy(check -> assertThat(check.diagram().orElseThrow().text())
+                        .containsPattern("=> +0  o.*tick")
+                        .doesNotContainPattern("=> +1000"));
     }
 
     @Test

@@ -97,7 +97,7 @@ class ReportPageTest {
     void theStepThatBreaksTheRuleIsMarked() {
         browser.open(report);
 
-        assertThat(browser.all(".first .wide .step.breaks"))
+        assertThat(browser.all("[aria-labelledby=first] .wide .step.breaks"))
                 .singleElement()
                 .satisfies(step -> assertThat(step.getText()).contains("►", "node4: ALIVE -> SUSPECT"));
     }

@@ -1,5 +1,7 @@
 package gossipkit.tests.sets.harness;
 
+import static gossipkit.tests.Demands.demandEqual;
+
 import gossipkit.sets.SetReplica;
 import gossipkit.tests.CheckStep;
 import gossipkit.tests.Contrast;
@@ -41,6 +43,11 @@ public final class Demands {
                     Clauses.ofElements(rule, !found.containsAll(expected)), "elements of " + replica, expected, found);
             throw CheckStep.lastAnswer().blame(symptom.test(found) ? broken.asSymptom() : broken);
         }
+    }
+
+    /** Fails unless the replica's counter has that value. {@code what} names it in the failure. */
+    public static void demandCounter(String rule, String what, long expected, SetReplica replica) {
+        CheckStep.nextCall().judge(() -> demandEqual(rule, what, expected, replica.counter()));
     }
 
     private static Map<String, String> present(Set<String> elements) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipConfig;
+import gossipkit.tests.CheckStep;
 import gossipkit.tests.swim.harness.Actions;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ class ScheduledWakeupsTest {
     private final ScheduledWakeups wakeups = new ScheduledWakeups(GossipConfig.defaults());
 
     private static Call settingTimer(Instant now, Duration delay) {
-        return new Call(now, new Actions(List.of(new ScheduleTimer("timer", delay))), List.of());
+        return new Call(now, new Actions(List.of(new ScheduleTimer("timer", delay))), List.of(), CheckStep.now());
     }
 
     @Test
