@@ -26,12 +26,15 @@ import picocli.CommandLine;
 class DocumentedOutputTest {
 
     private static final Pattern REPORT = Pattern.compile("```\n((?:not )?(?:passed|done): .*?)```", Pattern.DOTALL);
+    private static final String FIELD_CHANGE = "(?m)^ {14}~ .*\n( {16}\\S.*\n)*";
     private static final int LINES_MAX = 40;
 
     @Test
     @Tag("ci")
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
-        String report = kit("grade", "mutant:no-indirect-probe");
+        // Only the step that fails keeps its fields.
+        String[] aroundMark = kit("grade", "mutant:no-indirect-probe").split("(?m)^(?=  =>)", 2);
+        String report = aroundMark[0].replaceAll(FIELD_CHANGE, "") + aroundMark[1];
         String failure = Stream.of(
                         "not passed: .*?\nmark .*?\n", "  \\S+  FAILED.*?(?=    replay)", "  BROKEN.*?(?=    replay)")
                 .map(part -> Pattern.compile(part, Pattern.DOTALL)
@@ -48,7 +51,9 @@ class DocumentedOutputTest {
 
     @Test
     void theReportsInTheInstructionsAreReal() throws IOException {
-        String failing = kit("grade", "mutant:no-indirect-probe", "--task", "indirect_probe");
+        // A mutant has the fields of the reference, whose design a handout must not give away.
+        String failing = kit("grade", "mutant:no-indirect-probe", "--task", "indirect_probe")
+                .replaceAll(FIELD_CHANGE, "");
         // Learners have no mutants: there, it is what their own class would get.
         List<String> reports =
                 List.of(kit("grade", "exercise"), failing.replace("mutant:no-indirect-probe", "exercise"));
