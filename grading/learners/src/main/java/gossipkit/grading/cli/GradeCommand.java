@@ -173,7 +173,9 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(RecordedFolder folder, GradeReport report, Subject subject) throws IOException {
-        ReplayCommands commands = ReplayCommands.ofUser(subject.argument());
+        ReplayCommands commands = equipment.kit().isOnPlatform()
+                ? ReplayCommands.inHandout(Subject.Starter.argumentFor(report.lab()))
+                : ReplayCommands.ofUser(subject.argument());
         Map<String, String> reports = new TreeMap<>(ReportFiles.ofGrade(report, commands, hintSteps));
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());

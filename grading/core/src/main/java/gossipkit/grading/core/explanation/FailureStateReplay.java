@@ -13,7 +13,10 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Replays the failing runs that a report shows, to add the members' states or the calls of an imported test. The first failure also gets the changes to the subject's own fields. */
+/**
+ * Replays the failing runs that a report shows, to add the members' states or the calls of an imported test. The first
+ * failure also gets the changes to the subject's own fields.
+ */
 final class FailureStateReplay {
 
     private final KillSwitch killSwitch;

@@ -118,6 +118,11 @@ public record KitFolder(Path root) {
         return !Files.isDirectory(root.resolve("solution")) || Files.exists(root.resolve(ProjectPlace.FILE));
     }
 
+    /** Whether it is the grader that {@code kit package} has written for a platform. Learners read its reports elsewhere. */
+    public boolean isOnPlatform() {
+        return Files.isRegularFile(root.resolve("grade.sh"));
+    }
+
     /** Whether it is the unpacked package, which nothing is written to. */
     public boolean isInstalled() {
         return Files.isRegularFile(root.resolve("grading/gossipkit-grading.jar"));
