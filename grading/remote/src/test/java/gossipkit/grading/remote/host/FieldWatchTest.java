@@ -39,8 +39,8 @@ class FieldWatchTest {
     private record Entry(State state, long incarnation, String note) {}
 
     private static final class Member {
-        private final Helper helper = new Helper(this);
-        private final Helper sameHelper = helper;
+        private final Detector helper = new Detector(this);
+        private final Detector sameHelper = helper;
         private Object value;
         private int a;
         private int b;
@@ -48,11 +48,11 @@ class FieldWatchTest {
         private int d;
     }
 
-    private static final class Helper {
+    private static final class Detector {
         private final Member owner;
         private final Map<Long, State> pending = new HashMap<>();
 
-        Helper(Member owner) {
+        Detector(Member owner) {
             this.owner = owner;
         }
     }
