@@ -228,9 +228,7 @@ class KitTest {
         assertThat(out.toString())
                 .contains("    hint 1    Where does it start?\n    hint 2    Start with the constructor.\n    replay ")
                 .contains("\n  more hints: --hint 3\n  score ");
-        assertThat(folder.resolve("report.txt"))
-                .as("what its author reads, who has it at home")
-                .hasContent(out.toString().replaceAll("(kit replay \\S*) .*throwing'?", "$1 exercise"));
+        assertThat(folder.resolve("report.txt")).hasContent(out.toString());
     }
 
     @Test

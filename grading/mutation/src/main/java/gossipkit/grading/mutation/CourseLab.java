@@ -98,17 +98,23 @@ public record CourseLab(KitFolder kit, Lab lab) {
                     .map(marking::killersIn)
                     .filter(killers -> !killers.isEmpty())
                     .findFirst()
+                    .map(killers -> killers.stream()
+                            .flatMap(id -> marking.graded().check(id).stream())
+                            .toList())
                     .ifPresent(killers -> costing.add(cite(mutant, killers)));
         }
         return costing;
     }
 
-    /** On a first page, the mutant breaks the sentence of a check that kills it, best one of its own task. */
-    private KnownMutant cite(KnownMutant mutant, List<String> killers) {
+    /**
+     * On a first page, the mutant breaks the sentence of a check that kills it. That is the first one that names the
+     * mutant's detailed rule, or else the first.
+     */
+    private KnownMutant cite(KnownMutant mutant, List<CheckInfo> killers) {
         return killers.stream()
-                .filter(check -> lab.statement(check).isPresent())
-                .min(Comparator.comparing(check -> !CheckInfo.taskOf(check).equals(mutant.declared())))
-                .map(mutant::withRule)
+                .filter(check -> lab.statement(check.id()).isPresent())
+                .min(Comparator.comparing(check -> !check.isAbout(mutant.rule())))
+                .map(check -> mutant.withRule(check.id()))
                 .orElse(mutant);
     }
 }

@@ -5,12 +5,10 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.mutation.MutantResult.Status;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -110,15 +108,19 @@ public final class MarkedMatrix {
         return outcomes;
     }
 
-    /** How many of the mutants lose points, if that is known without a run. */
+    /** How many of the mutants lose points or the pass, if that is known without a run. */
     public Optional<Score> losingPoints() {
-        Points full = Points.of(marking.lab().exercise().points());
-        List<Points> scores = mutants.stream()
+        List<MutantResult> results = mutants.stream()
                 .map(this::inCourse)
                 .filter(result -> result.status() != Status.NOT_COMPILED)
-                .map(MutantResult::score)
                 .toList();
-        return Optional.of(new Score(scores.size() - Collections.frequency(scores, full), scores.size()))
-                .filter(score -> score.of() > 0 && page.orElse(whole).isComplete());
+        List<MutantResult> keeping = results.stream()
+                .filter(result -> result.lost().isEmpty() && result.passes().orElse(true))
+                .toList();
+        boolean isKnown = page.orElse(whole).isComplete()
+                && keeping.stream().allMatch(result -> result.passes().isPresent());
+        return isKnown && !results.isEmpty()
+                ? Optional.of(new Score(results.size() - keeping.size(), results.size()))
+                : Optional.empty();
     }
 }

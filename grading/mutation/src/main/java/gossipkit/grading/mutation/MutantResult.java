@@ -69,7 +69,7 @@ public record MutantResult(
         Map<Item, Points> lost = new TreeMap<>();
         grades.stream()
                 .flatMap(List::stream)
-                .filter(item -> !item.isFull())
+                .filter(item -> !item.points().equals(Points.of(item.item().points())))
                 .forEach(item -> lost.merge(
                         item.item(),
                         Points.of(item.item().points()).minus(item.points()),

@@ -1,12 +1,14 @@
 package gossipkit.grading.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -59,8 +61,8 @@ class CourseMarkingTest {
 
     @ParameterizedTest
     @Tag("ci")
-    @CsvSource({"false, 8", "page, 92"})
-    void soManyMutantsLosePointsInAShortLabOfSwim(String rules, int losing) {
+    @CsvSource({"false, 37", "page, 92"})
+    void soManyMutantsLosePointsOrThePassInAShortLabOfSwim(String rules, int losing) {
         Lab lab = CourseLabs.of("swim", "rules: " + rules);
         List<KnownMutant> mutants =
                 KnownMutants.ofBase(KnownMutants.of(lab, kit.mutants().get()));
@@ -75,7 +77,15 @@ class CourseMarkingTest {
     void eachMutantOfAShortLabCitesASentenceOfItsPage() {
         Lab lab = CourseLabs.of("swim", "rules: page");
 
-        assertThat(new CourseLab(kit.kit(), lab).mutants())
+        List<KnownMutant> mutants = new CourseLab(kit.kit(), lab).mutants();
+
+        assertThat(mutants)
+                .extracting(KnownMutant::id, mutant -> CheckInfo.taskOf(mutant.rule()))
+                .contains(
+                        tuple("changes-are-reported-twice", "bootstrap"),
+                        tuple("tombstones-are-forgotten-at-once", "dead_transition"),
+                        tuple("no-indirect-probe", "indirect_probe"));
+        assertThat(mutants)
                 .noneMatch(mutant -> mutant.id().equals("a-null-seed-is-skipped"))
                 .map(KnownMutant::rule)
                 .hasSizeGreaterThan(90)

@@ -10,6 +10,7 @@ import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -145,7 +146,7 @@ class FailureRecordsOfKitTest {
         try (LoadedSubject subject =
                 kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
             GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
-            // A record is made without the guarantees, and an unmet one can put another failure first.
+            // The recorded first failure is found without the guarantees, and an unmet one can put another first.
             boolean mayDiffer = report.diagnosis().leadingGuarantee().isPresent();
             MutantFailures found =
                     run.failures(mayDiffer ? grader.gradeTasks(subject, FailureRecord.SEED) : report, subject);
@@ -155,8 +156,10 @@ class FailureRecordsOfKitTest {
                     .as("a failure in full")
                     .isPresent();
 
+            List<CheckReport> guarantees = report.decidingGuarantees();
+            MutantFailures whole = found.plus(MutantFailures.of(guarantees, Optional.empty()));
             record.find(mutant)
-                    .ifPresent(recorded -> assertThat(found)
+                    .ifPresent(recorded -> assertThat(whole)
                             .as(
                                     "%s: if the change is meant, delete %s, and run %s",
                                     mutant.id(), file, command(mutant.lab()))

@@ -90,6 +90,14 @@ public record CheckInfo(
                 source.nested());
     }
 
+    /** Whether its annotation names that rule, also if it quotes the first page in its place. */
+    public boolean isAbout(String rule) {
+        return Stream.ofNullable(method.getAnnotation(Check.class))
+                .flatMap(check -> Stream.of(check.rules()))
+                .map(RuleBroken::ruleOf)
+                .anyMatch(rule::equals);
+    }
+
     /** The rule or clause that a failed assertion blames; empty unless the check names exactly one. */
     public Optional<String> assertedClause() {
         return Optional.ofNullable(method.getAnnotation(Check.class))

@@ -112,10 +112,10 @@ final class CourseCommand extends Subcommand {
     private void showCost(Lab lab, Score losing) {
         int kept = losing.of() - losing.killed();
         terminal.println("  " + losing.killed() + " of " + losing.of() + " written mutants"
-                + (lab.bonus().isPresent() ? " outside the bonus" : "") + " lose points in this course"
-                + (kept == 0 ? "" : ", and " + kept + (kept == 1 ? " keeps" : " keep") + " full points"));
+                + (lab.bonus().isPresent() ? " outside the bonus" : "") + " lose points or the pass in this course"
+                + (kept == 0 ? "" : ", and " + kept + (kept == 1 ? " keeps" : " keep") + " both"));
         if (kept > losing.killed()) {
-            terminal.notice("warning: " + lab + ": most written mutants keep full points. "
+            terminal.notice("warning: " + lab + ": most written mutants keep full points and pass. "
                     + KitCommand.of("report", "--lab", lab, "--out", "report") + " lists them");
         }
     }

@@ -153,6 +153,14 @@ class FieldWatchTest {
     }
 
     @Test
+    void theFirstValueOfAStaticFieldIsAChange() {
+        watch.changes(member, new TreeMap<>());
+
+        assertThat(watch.changes(member, new TreeMap<>(Map.of("Member.nextSeq", 1L, "Member.onlyRead", 0L))))
+                .containsExactly("Member.nextSeq: unset -> 1");
+    }
+
+    @Test
     void aSharedHelpersFieldIsNamedOnce() {
         member.helper.pending.put(7L, State.ALIVE);
 

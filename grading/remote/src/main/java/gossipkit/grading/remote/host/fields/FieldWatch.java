@@ -3,9 +3,11 @@ package gossipkit.grading.remote.host.fields;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Compares the fields of one member with what they held when it last looked. */
@@ -19,8 +21,11 @@ public final class FieldWatch {
 
     private static final int NAMES_CHARS_MAX = 150;
 
+    private static final Value UNSET = Value.atom("unset");
+
     private final JdkCollections collections;
     private Map<String, Value> last = Map.of();
+    private Optional<Set<String>> lastStatics = Optional.empty();
 
     private interface Request {
         List<String> changedFields();
@@ -38,7 +43,14 @@ public final class FieldWatch {
      * @param statics the values of the member's static fields, by name
      */
     public List<String> changes(Object member, SortedMap<String, Object> statics) {
-        Map<String, Value> before = last;
+        Map<String, Value> before = new HashMap<>(last);
+        // A static field gets its place when it is first used.
+        lastStatics.ifPresent(known -> statics.forEach((name, value) -> {
+            if (!known.contains(name) && !isDefault(value)) {
+                before.put(name, UNSET);
+            }
+        }));
+        lastStatics = Optional.of(Set.copyOf(statics.keySet()));
         last = new FieldReader(member, collections).read(statics);
         List<String> changed = last.keySet().stream()
                 .filter(name -> before.containsKey(name) && !before.get(name).isSameAs(last.get(name)))
@@ -54,5 +66,11 @@ public final class FieldWatch {
             lines.add("also changed: " + Value.cut(names, NAMES_CHARS_MAX));
         }
         return lines;
+    }
+
+    private static boolean isDefault(Object value) {
+        return Atoms.textOf(value)
+                .filter(Set.of("null", "0", "0.0", "false")::contains)
+                .isPresent();
     }
 }
