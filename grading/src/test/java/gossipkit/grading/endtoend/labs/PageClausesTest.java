@@ -152,7 +152,7 @@ class PageClausesTest {
                                 + ".ifPresent(found -> escalate(claim, MemberState.DEAD, later))"));
     }
 
-    static Stream<Arguments> bugsOfOneMessageOrState() {
+    static Stream<Arguments> bugsOfEarlyTasksInOneMessageOrState() {
         return Stream.of(
                 bug(
                         "a Sync makes a dead member a suspect",
@@ -188,8 +188,11 @@ class PageClausesTest {
                         "merge(claim, actions);\n            }",
                         "if (!(message instanceof Ack) || claim.state() != MemberState.ALIVE || "
                                 + "find(claim.id()).filter(old -> old.state() == MemberState.SUSPECT).isEmpty()) { "
-                                + "merge(claim, actions); } }"),
-                bug(
+                                + "merge(claim, actions); } }"));
+    }
+
+    static Stream<Arguments> bugsOfLaterTasksInOneMessageOrState() {
+        return Stream.of(bug(
                         "a suspect is probed without relays",
                         5,
                         "if (target == null) {\n            return;\n        }\n        List<Member>",
@@ -240,7 +243,7 @@ class PageClausesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource({"brokenClauses", "bugsThatNeedCompany", "bugsOfOneMessageOrState"})
+    @MethodSource({"brokenClauses", "bugsThatNeedCompany", "bugsOfEarlyTasksInOneMessageOrState", "bugsOfLaterTasksInOneMessageOrState"})
     @Tag("weekly")
     void aBugLosesPointsFirstInItsOwnTask(String name, int task, List<String> edit) throws Ungradable {
         GradeReport report = grade(SuiteSettings.outcomesOnly(), edit);

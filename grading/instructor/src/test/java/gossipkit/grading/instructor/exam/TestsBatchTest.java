@@ -1,5 +1,11 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.instructor.batch.GradeKey;
+import gossipkit.grading.instructor.batch.GradeRequest;
+import java.util.Map;
+import gossipkit.grading.instructor.batch.TestsGrade;
+import java.util.TreeMap;
+import gossipkit.grading.core.base.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -74,14 +80,32 @@ class TestsBatchTest {
     }
 
     @Test
-    void aWorkerWithOtherMutantsGivesNoScore() {
+    void aWorkerRunsTheMutantsThatTheBatchHasChosen() {
         handIn("ada/IdleTest.java", ASSERTS_NOTHING);
         Path out = folder.resolve("out");
         OwnTestsGrader ofOne = new OwnTestsGrader(Specimens.KIT, LAB, Specimens.mutants("merge-adds-the-counts"));
 
         gradedByABatch(out, ofOne, new TestsWorker(Specimens.KIT, IsolatedTests::start));
 
-        assertThat(out.resolve("grades.csv")).content().contains("ada,,,,,GRADER_ERROR", "use the same kit");
+        assertThat(out.resolve("reports/ada/tests.txt")).content().contains("0 of 1 mutants killed");
+    }
+
+    @Test
+    void aWorkerWithOtherMutantsGivesNoScore() {
+        GradeRequest request = new GradeRequest(
+                new GradeKey("sources", "suite", HIDDEN, "process"),
+                LAB.id(),
+                new TreeMap<>(Map.of("IdleTest.java", ASSERTS_NOTHING)),
+                Optional.of("the hash of another kit's mutants"),
+                List.of("merge-adds-the-counts"),
+                List.of(),
+                LAB.java(),
+                /* byPage= */ false);
+
+        TestsGrade grade = new TestsWorker(Specimens.KIT, IsolatedTests::start).grade(request, HIDDEN);
+
+        assertThat(grade.verdict()).isEqualTo(Verdict.GRADER_ERROR);
+        assertThat(grade.reason().orElseThrow()).contains("use the same kit");
     }
 
     private void handIn(String path, String text) {
