@@ -192,7 +192,8 @@ class PageClausesTest {
     }
 
     static Stream<Arguments> bugsOfLaterTasksInOneMessageOrState() {
-        return Stream.of(bug(
+        return Stream.of(
+                bug(
                         "a suspect is probed without relays",
                         5,
                         "if (target == null) {\n            return;\n        }\n        List<Member>",
@@ -243,7 +244,12 @@ class PageClausesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource({"brokenClauses", "bugsThatNeedCompany", "bugsOfEarlyTasksInOneMessageOrState", "bugsOfLaterTasksInOneMessageOrState"})
+    @MethodSource({
+        "brokenClauses",
+        "bugsThatNeedCompany",
+        "bugsOfEarlyTasksInOneMessageOrState",
+        "bugsOfLaterTasksInOneMessageOrState"
+    })
     @Tag("weekly")
     void aBugLosesPointsFirstInItsOwnTask(String name, int task, List<String> edit) throws Ungradable {
         GradeReport report = grade(SuiteSettings.outcomesOnly(), edit);

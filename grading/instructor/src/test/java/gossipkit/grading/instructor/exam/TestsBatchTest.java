@@ -1,16 +1,11 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.instructor.batch.GradeKey;
-import gossipkit.grading.instructor.batch.GradeRequest;
-import java.util.Map;
-import gossipkit.grading.instructor.batch.TestsGrade;
-import java.util.TreeMap;
-import gossipkit.grading.core.base.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.output.Backups;
@@ -23,12 +18,17 @@ import gossipkit.grading.gradebook.reading.SubmissionDownload;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchPipeline;
 import gossipkit.grading.instructor.batch.BatchResult;
+import gossipkit.grading.instructor.batch.GradeKey;
+import gossipkit.grading.instructor.batch.GradeRequest;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.report.marking.MarkingScheme;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
