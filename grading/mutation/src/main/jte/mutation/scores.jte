@@ -18,6 +18,9 @@
 <p class="soft">${report.matrix().markingNote().get()}</p>
 @endif
 @endif
+@if(report.matrix().misfitNote().isPresent())
+<p class="soft">${report.matrix().misfitNote().get()}</p>
+@endif
 <p class="soft">The reference has ${reference.score().toString()} of ${reference.maxScore()} points@if(reference.bonusMax() > 0), bonus ${reference.bonus().toString()} of ${reference.bonusMax()}@endif.</p>
 </div>
 <div>

@@ -1,5 +1,9 @@
 package gossipkit.grading.catalogue;
 
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.submission.MutantModule.Opened;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -58,16 +62,30 @@ public final class KitMutants implements MutantModule {
 
     @Override
     public SortedMap<String, String> sources(KnownMutant mutant, Path solution) throws IOException {
-        MutantDiff diff = catalogue.get().entries().stream()
+        try {
+            return diffOf(mutant).apply(Sources.read(solution));
+        } catch (BrokenMutant e) {
+            throw MutantCatalogue.broken(mutant.id(), e);
+        }
+    }
+
+    private MutantDiff diffOf(KnownMutant mutant) {
+        return catalogue.get().entries().stream()
                 .filter(entry -> entry.lab().equals(mutant.lab()))
                 .map(MutantCatalogue.Entry::diff)
                 .filter(one -> one.header().id().equals(mutant.id()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Override
+    public List<KnownMutant> misfits(KitFolder kit, Lab lab, List<KnownMutant> mutants) {
         try {
-            return diff.apply(Sources.read(solution));
-        } catch (BrokenMutant e) {
-            throw MutantCatalogue.broken(mutant.id(), e);
+            List<String> ids = new MisfitSearch(lab, Sources.read(kit.solution(lab)))
+                    .among(mutants.stream().map(this::diffOf).toList());
+            return mutants.stream().filter(mutant -> ids.contains(mutant.id())).toList();
+        } catch (IOException e) {
+            throw new GraderFault("the reference of " + lab + " cannot be read: " + FileErrors.reason(e), e);
         }
     }
 

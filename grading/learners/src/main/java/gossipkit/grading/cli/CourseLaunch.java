@@ -91,7 +91,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         List<Path> classPath = new ArrayList<>(classPathWithoutCourse());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
         MoreCommands.migrateCourses(course, notice -> ErrorLine.notice(notice, StandardOutput.errors()));
-        CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
+        CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit(), KitFolder.find()::ownSolution);
         Path cache = UserCache.folder().resolve("courses");
         // An import adds the lab that the course already names, or repairs one.
         boolean isImport =
@@ -139,7 +139,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
      */
     static void check(Equipment equipment, List<String> arguments) {
         if (System.clearProperty(UNCHECKED) != null) {
-            ActiveCourse.folder().orElseThrow().ownLabs().forEach(Labs::whole);
+            ActiveCourse.folder().orElseThrow().ownLabs().forEach(Labs::defaults);
             MoreCommands.checkCourses(equipment, arguments);
         }
     }

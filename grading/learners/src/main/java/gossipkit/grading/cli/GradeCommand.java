@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:passed; with --task: the task's share of points reaches the pass mark, even if it is not done",
-            "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
+            "1:not passed: too few points, a classic mistake, or a guarantee or added rule that is not met",
             "2:wrong usage",
             "3:cannot be graded: score 0, with the reason",
             "4:the grader or the machine failed, so there is no score"

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -54,7 +55,8 @@ public record CourseLab(KitFolder kit, Lab lab) {
                     .toList();
         }
         return CourseMarking.of(lab)
-                .filter(CourseMarking::hasFreeChecks)
+                // In another reference, the change of a mutant may have no effect.
+                .filter(marking -> marking.hasFreeChecks() || ActiveCourse.changesReference(lab.id()))
                 .map(marking -> costing(ofTasks, marking))
                 .orElse(ofTasks);
     }

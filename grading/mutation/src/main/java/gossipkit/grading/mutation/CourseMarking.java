@@ -24,6 +24,7 @@ public record CourseMarking(CheckCatalogue graded) {
                 && ActiveCourse.sourceHash(lab.id(), true).isPresent();
         boolean hasOwnTerms = Fingerprint.hasOwnMarking(lab)
                 || addsChecks
+                || ActiveCourse.changesReference(lab.id())
                 || lab.terms().maxIfNotPassed().isPresent()
                 || !lab.terms().parts().isEmpty();
         return Optional.of(lab)

@@ -1,5 +1,7 @@
 package gossipkit.grading.mutation;
 
+import java.util.stream.Collectors;
+import gossipkit.grading.core.grade.ReferenceCheck;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
@@ -14,10 +16,11 @@ import java.util.stream.Stream;
  * @param seeds with how many seeds in a row
  * @param reference the reference's report with the first seed, or with the first at which a check did not pass
  * @param mutants one result for each, in the catalogue's order; none if the reference fails a check
+ * @param misfits the ids of the kit's mutants that are left out, because they do not fit a course's reference
  * @param wholeLab the score of the whole lab, if the results are those of a course's marking
  */
 public record KillMatrix(
-        long seed, int seeds, GradeReport reference, List<MutantResult> mutants, Optional<Score> wholeLab) {
+        long seed, int seeds, GradeReport reference, List<MutantResult> mutants, List<String> misfits, Optional<Score> wholeLab) {
 
     /** Drops the results if the reference fails a check, since that check would seem to kill every mutant. */
     public KillMatrix {
@@ -26,7 +29,7 @@ public record KillMatrix(
 
     /** The same matrix under a course's marking. The checks of the reference's grade there are its columns. */
     public KillMatrix marked(GradeReport referenceInCourse, List<MutantResult> inCourse) {
-        return new KillMatrix(seed, seeds, referenceInCourse, inCourse, Optional.of(score()));
+        return new KillMatrix(seed, seeds, referenceInCourse, inCourse, misfits, Optional.of(score()));
     }
 
     /** The ids of the checks that the reference does not pass. */
@@ -42,9 +45,12 @@ public record KillMatrix(
     /** A message for each fault of the lab: a failing reference, or a mutant that does not compile. */
     public List<String> errors() {
         if (!hasScore()) {
-            return List.of("error: " + reference.lab() + " has no mutation score, because its reference does not pass "
-                    + String.join(", ", referenceFails()) + " with seed "
-                    + reference.header().seed().orElse(seed) + ". Correct the checks or the reference.");
+            String failures = reference.allFailures().stream()
+                    .map(check -> ReferenceCheck.Loss.of(check).text().replace('\n', ' '))
+                    .collect(Collectors.joining("; "));
+            return List.of("error: " + reference.lab() + " has no mutation score, because its reference does not pass"
+                    + " with seed " + reference.header().seed().orElse(seed) + ": " + failures
+                    + ". Correct the checks or the reference.");
         }
         return with(MutantResult.Status.NOT_COMPILED).stream()
                 .map(result -> "error: " + result.mutant().argument()
@@ -106,6 +112,14 @@ public record KillMatrix(
     /** What the course's marking changes of the score; empty if nothing. */
     public Optional<String> markingNote() {
         return wholeLab.flatMap(score()::besides);
+    }
+
+    /** Counts and names the {@link #misfits}; empty if there are none. */
+    public Optional<String> misfitNote() {
+        return misfits.isEmpty()
+                ? Optional.empty()
+                : Optional.of("mutants that do not fit this course's reference, and are left out: " + misfits.size()
+                        + " (" + String.join(", ", misfits) + ")");
     }
 
     /** The score, with that of the whole lab if it differs. */

@@ -23,7 +23,7 @@ public final class MarkedMatrix {
     private final IncrementalMatrix whole;
     private final Function<Lab, MutantRun> runs;
 
-    /** The page's properties, which a whole lab's grade does not run. They say nothing of the bonus. */
+    /** The page's properties, unless the whole lab's grade runs them. They say nothing of the bonus. */
     private final Optional<IncrementalMatrix> page;
 
     /** @param runs gives the run of a lab's checks */
@@ -34,7 +34,7 @@ public final class MarkedMatrix {
         this.whole = whole;
         this.runs = runs;
         this.page = Optional.of(Labs.wholeInMarkingOf(marking.lab()))
-                .filter(lab -> lab.marking() == Marking.PAGE)
+                .filter(lab -> lab.marking() != Labs.whole(lab.id()).marking())
                 .map(runs)
                 .map(run -> new IncrementalMatrix(run.kit(), run, KnownMutants.ofBase(mutants)));
     }

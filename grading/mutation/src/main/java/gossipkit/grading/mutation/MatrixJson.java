@@ -25,6 +25,7 @@ public final class MatrixJson {
         matrix.checks().forEach(check -> fill(checks.addObject(), check));
         root.put("killed", matrix.killed());
         root.put("total", matrix.mutants().size());
+        matrix.misfits().forEach(id -> root.withArrayProperty("misfits").add(id));
         if (!matrix.hasScore()) {
             root.putPOJO("referenceFails", matrix.referenceFails());
         }

@@ -104,7 +104,8 @@ public final class MutantRun {
     }
 
     public KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
-        return new KillMatrix(seed, seeds, reference, results, Optional.empty());
+        List<String> misfits = subjects.mutants().misfits(grader.lab()).stream().map(KnownMutant::id).toList();
+        return new KillMatrix(seed, seeds, reference, results, misfits, Optional.empty());
     }
 
     /**

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,8 @@ public record PitOutcome(
 
     static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, ResultOrigin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
-        List<ExclusionProblem> problems =
+        // The kit's exclusions need not suit a course's reference. One that does not is simply not applied.
+        List<ExclusionProblem> problems = ActiveCourse.changesReference(target.lab().id()) ? List.of() :
                 exclusions.problems(target.exclusionsFile(), results.survivors(), found.unchanged());
         return new PitOutcome(
                 target.name(),

@@ -103,7 +103,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         }
         return lab().isImported()
                 ? new ProjectFolder(root).sources().origin(name)
-                : kit.solution(lab()).resolve(name);
+                : kit.sourceOfReference(lab(), name);
     }
 
     /** The command-line argument that names this target, relative to the kit's or the course's folder. */

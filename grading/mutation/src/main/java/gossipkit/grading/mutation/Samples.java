@@ -28,9 +28,18 @@ public final class Samples {
                 .toList();
     }
 
-    /** Right ones, as unlike the reference as the rules permit. */
+    /** Correct ones, as unlike the reference as the rules permit. Those that break a course's added rule are left out. */
     public static List<SubjectSources> variants(Lab lab, KitFolder kit, Subjects subjects) {
-        return in(lab, kit.variants(lab), subjects);
+        List<SubjectSources> all = in(lab, kit.variants(lab), subjects);
+        // A package has only those that were left.
+        return kit.isOnPlatform()
+                ? all
+                : all.stream().filter(new AddedRuleTrial(subjects, lab)::isPassedBy).toList();
+    }
+
+    /** The names of the folders of the {@link #variants}. */
+    public static List<String> namesOfVariants(Lab lab, KitFolder kit) {
+        return variants(lab, kit, new Subjects(kit)).stream().map(SubjectSources::name).toList();
     }
 
     private static List<SubjectSources> in(Lab lab, Path samples, Subjects subjects) {

@@ -95,7 +95,7 @@ public final class SmallReport {
                 other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of(),
                 List.of(),
                 Optional.empty());
-        KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second), Optional.empty());
+        KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second), List.of(), Optional.empty());
         return new InstructorReport(
                 matrix,
                 Map.of(

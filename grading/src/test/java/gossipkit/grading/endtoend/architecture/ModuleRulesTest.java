@@ -285,7 +285,7 @@ class ModuleRulesTest {
     /** All others work on the lab as its course sets it: see ARCHITECTURE.md. Nothing is added to this list. */
     @ArchTest
     static void onlyTheseAskForTheWholeLab(JavaClasses kit) {
-        Pattern whole = Pattern.compile("(Labs|WhichLab)\\.(whole|allWhole|wholeInMarkingOf)\\(");
+        Pattern whole = Pattern.compile("(Labs|WhichLab)\\.(defaults|whole|allWhole|wholeInMarkingOf)\\(");
         Stream<String> asking = kit.stream()
                 // These derive a course's lab, describe how it differs, or judge the kit's own checks.
                 .filter(not(resideInAnyPackage("..core.lab", "..authoring", "..mutation..", "..review", "..card")))

@@ -1,5 +1,9 @@
 package gossipkit.grading.endtoend.manual;
 
+import gossipkit.mutants.FilePatch;
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.KitVersion;
@@ -30,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The sections that "How do I" links to work as they are written, with the zip of this build. An {@code sh} block is
  * run. A {@code text} block quotes the file that the paragraph before it names last, or else the screen. Any other
- * block is saved as that file.
+ * block is saved as that file, but a {@code diff} is applied to it if it exists.
  */
 @Tag("weekly")
 @EnabledOnOs(OS.LINUX)
@@ -116,11 +120,17 @@ class RecipesIT {
                         assertThat(file.isPresent() ? Files.readString(file.get()) : screen)
                                 .as(link)
                                 .containsSubsequence(text.lines().toList());
+                    case String kind when kind.equals("diff") && Files.exists(file.orElseThrow()) -> edit(file.get(), text);
                     default -> Files.writeString(file.orElseThrow(), text);
                 }
             }
         }
         assertThat(screen).as("the output of " + link).isNotBlank();
+    }
+
+    private static void edit(Path file, String hunk) throws IOException {
+        SortedMap<String, String> before = new TreeMap<>(Map.of("Edited.java", Files.readString(file)));
+        Files.writeString(file, FilePatch.applyAll("+++ Edited.java\n@@\n" + hunk, before).get("Edited.java"));
     }
 
     private static Optional<String> fileNamedBefore(Node block) {

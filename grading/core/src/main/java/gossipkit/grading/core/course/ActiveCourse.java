@@ -55,9 +55,14 @@ public final class ActiveCourse {
         return path(CHECKS);
     }
 
-    /** A folder with a copy of the reference of an imported lab. */
+    /** A folder with the reference of an imported lab, or with a reference of the kit whose files the course replaces. */
     public static Optional<Path> reference(String lab) {
         return path(REFERENCE + lab);
+    }
+
+    /** Whether the course has files for the reference of that lab of the kit. */
+    public static boolean changesReference(String lab) {
+        return reference(lab).isPresent() && !owns(lab);
     }
 
     private static List<Path> classes() {

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.course;
 
+import java.util.stream.Stream;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
@@ -49,8 +50,14 @@ public final class CourseBuild {
         this.cache = cache;
     }
 
-    /** What a course is compiled against. {@code classPath} has no course; {@code hash} covers the kit's classes. */
-    public record Kit(List<Path> classPath, List<String> labs, String hash) {}
+    /**
+     * What a course is built against.
+     *
+     * @param classPath has no course
+     * @param hash covers the kit's classes
+     * @param referenceOf gives the folder with the kit's reference of a lab
+     */
+    public record Kit(List<Path> classPath, List<String> labs, String hash, Function<String, Path> referenceOf) {}
 
     /**
      * The jars to add to the class path.
@@ -119,6 +126,9 @@ public final class CourseBuild {
         for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
             jars.add(importedLabJar(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
         }
+        for (String lab : CourseFolder.labsIn(course.references())) {
+            addReference(lab, kit);
+        }
         jars.add(settingsJar(completeIndex(sources, vocabularies, checks), TextFile.read(course.settings())));
         return jars;
     }
@@ -177,7 +187,19 @@ public final class CourseBuild {
         return jar;
     }
 
-    /** In a project, the reference lies among other files. Mutants and PIT need it in a folder of its own. */
+    /** Lays the course's files over the kit's reference. */
+    private void addReference(String lab, Kit kit) throws IOException {
+        List<Path> replacing = course.referenceSources(lab);
+        if (replacing.isEmpty()) {
+            return;
+        }
+        SortedMap<String, String> files = new TreeMap<>();
+        Stream.concat(CourseFolder.files(kit.referenceOf().apply(lab)).stream(), replacing.stream())
+                .forEach(file -> files.put(file.getFileName().toString(), TextFile.read(file).replace("\r\n", "\n")));
+        index.setProperty(ActiveCourse.REFERENCE + lab, cachedFolderOf(files).toString());
+    }
+
+    /** Mutants and PIT need a reference in a folder of its own, apart from a project's other files. */
     private Path cachedFolderOf(SortedMap<String, String> reference) throws IOException {
         Path folder = cache.resolve(SourceNormalizer.hash(reference).substring(0, HASH_DIGITS) + "-reference");
         if (!Files.exists(folder)) {

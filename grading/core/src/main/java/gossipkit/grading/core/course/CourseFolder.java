@@ -60,6 +60,21 @@ public record CourseFolder(Path root) {
         return sources;
     }
 
+    /** The files that replace or join those of the kit's references, a folder for each lab. */
+    public Path references() {
+        return root.resolve("reference");
+    }
+
+    /** The sources in {@link #references} for that lab. */
+    public List<Path> referenceSources(String lab) {
+        return withoutNotes(references().resolve(lab));
+    }
+
+    /** The kit's files that {@link #referenceSources} replace, as they were when the kit first saw the replacement. */
+    public Path originals(String lab) {
+        return root.resolve(".originals").resolve(lab);
+    }
+
     /** The mutants, a folder of diffs for each lab. */
     public Path mutants() {
         return root.resolve("mutants");

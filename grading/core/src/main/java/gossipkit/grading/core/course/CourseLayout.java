@@ -14,7 +14,7 @@ import javax.lang.model.SourceVersion;
 public final class CourseLayout {
 
     private static final List<String> TOP_LEVEL_NAMES =
-            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs", CourseFolder.BASELINE);
+            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "reference", "mutants", "labs", CourseFolder.BASELINE);
 
     /** Folder and package names that the kit uses itself, so no lab may have them. */
     public static final List<String> SHARED = List.of(
@@ -36,6 +36,8 @@ public final class CourseLayout {
         checkByLab(course.checks(), ".java", "a hidden check");
         course.ownLabs().forEach(this::refuseVisibleChecks);
         checkByLab(course.visibleChecks(), ".java", "a visible check");
+        course.ownLabs().forEach(this::refuseReference);
+        checkByLab(course.references(), ".java", "a file of the reference");
         checkByLab(course.mutants(), ".diff", "a mutant");
     }
 
@@ -107,6 +109,14 @@ public final class CourseLayout {
                     + "labs/" + ownLab + "/tests/src/main/java/gossipkit/tests/" + ownLab
                     + ". If the lab is imported, add them to your project instead, and import it with --update"
                     + ". Then delete this folder");
+        }
+    }
+
+    private void refuseReference(String ownLab) {
+        Path folder = course.references().resolve(ownLab);
+        if (Files.exists(folder)) {
+            throw new UsageError(folder + ": reference is only for the kit's labs. Edit the reference in labs/" + ownLab
+                    + ", and delete this folder");
         }
     }
 

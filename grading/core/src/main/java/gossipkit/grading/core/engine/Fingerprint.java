@@ -56,7 +56,7 @@ public final class Fingerprint {
 
     /** Whether the course's settings give other grades than lab.yaml alone. */
     public static boolean hasOwnMarking(Lab lab) {
-        return !marking(lab).equals(marking(Labs.whole(lab.id())));
+        return !marking(lab).equals(marking(Labs.defaults(lab.id())));
     }
 
     /** The course settings that affect a grade. The course's name, deadlines and hints do not. */
@@ -110,8 +110,14 @@ public final class Fingerprint {
                 .addPart(ofKit())
                 .addPart(ActiveCourse.sharedHash().orElse(""))
                 .addPart(ActiveCourse.sourceHash(lab, withCourse).orElse(""))
-                .addPart(hash(Labs.card(lab), MARKING))
+                .addPart(hash(Labs.card(lab), MARKING) + addedRulesOf(lab))
                 .hex();
+    }
+
+    private static String addedRulesOf(String lab) {
+        return Labs.defaults(lab).addedRules().stream()
+                .map(rule -> "\n" + rule.id() + " " + rule.sentence())
+                .collect(Collectors.joining());
     }
 
     static String hash(CardNode card, Pattern... leftOut) {

@@ -40,6 +40,7 @@ final class StoppedTasks {
     boolean isNeeded(CheckInfo check) {
         return !stopped.contains(check.item())
                 || check.essential()
+                || check.isAboutAddedRule()
                 || RunKind.of(check.lab()).sharesState(check)
                 || check.lab().allClassicMistakes().stream()
                         .anyMatch(mistake -> mistake.checks().contains(check.id()));

@@ -32,7 +32,7 @@ public final class UnjudgedRuleFinder {
      * rule, even if the course drops that check.
      */
     public UnjudgedRuleFinder(Lab graded) {
-        lab = Labs.whole(graded.id());
+        lab = Labs.defaults(graded.id());
         for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
             if (ActiveCourse.owns(lab.id()) || !ActiveCourse.has(check.type())) {
                 check.rules()

@@ -37,7 +37,7 @@ public final class ReferenceCheck {
             return new Loss(Optional.empty(), Failure.of(cause));
         }
 
-        private static Loss of(CheckReport failed) {
+        public static Loss of(CheckReport failed) {
             return new Loss(
                     Optional.of(failed.id()),
                     failed.message().map(Message::failure).orElse(Failure.of("it did not run")));

@@ -118,6 +118,15 @@ public final class CardNode {
         return Optional.ofNullable(entries().get(key));
     }
 
+    /** The value that those keys lead to, if all of them are there. */
+    Optional<CardNode> below(String... keys) {
+        Optional<CardNode> found = Optional.of(this);
+        for (String next : keys) {
+            found = found.map(parent -> parent.entriesIfAny().get(next));
+        }
+        return found;
+    }
+
     /** The values by key, in the order of the file. */
     public Map<String, CardNode> entries() {
         if (!(node instanceof MappingNode mapping)) {

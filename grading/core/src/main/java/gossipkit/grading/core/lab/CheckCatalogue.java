@@ -266,6 +266,11 @@ public final class CheckCatalogue {
                 : checks.stream().filter(check -> check.item().equals(item)).toList();
     }
 
+    /** The checks that name that rule, and can prevent a pass: those of the bonus cannot. */
+    public List<CheckInfo> of(Rule rule) {
+        return base().stream().filter(check -> check.rules().contains(rule)).toList();
+    }
+
     /** Those of the guarantees, in the order of the card; first all that decide the pass. */
     public List<CheckInfo> guarantees() {
         return guarantees;

@@ -98,6 +98,11 @@ public record CheckInfo(
                 .anyMatch(rule::equals);
     }
 
+    /** Whether it names a rule that the course adds, and so decides the pass. */
+    public boolean isAboutAddedRule() {
+        return !item.bonus() && rules.stream().anyMatch(lab.addedRules()::contains);
+    }
+
     /** The rule or clause that a failed assertion blames; empty unless the check names exactly one. */
     public Optional<String> assertedClause() {
         return Optional.ofNullable(method.getAnnotation(Check.class))

@@ -26,6 +26,7 @@ import java.util.function.BiConsumer;
  * @param maxIfNotPassed the most that a score without a pass counts as
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
  * @param marking which checks run, and which of them earn points
+ * @param addedRules the course's own rules. A submission passes only if it keeps them
  */
 public record CourseTerms(
         Optional<String> course,
@@ -36,7 +37,8 @@ public record CourseTerms(
         Map<String, Integer> parts,
         Optional<Integer> maxIfNotPassed,
         Optional<BigDecimal> autograderPoints,
-        Marking marking) {
+        Marking marking,
+        List<Rule> addedRules) {
 
     public static final CourseTerms NONE = named(Optional.empty());
 
@@ -59,7 +61,8 @@ public record CourseTerms(
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Marking.RULES);
+                Marking.RULES,
+ List.of());
     }
 
     CourseTerms with(Collection<String> otherDropped, Marking otherMarking) {
@@ -72,7 +75,13 @@ public record CourseTerms(
                 parts,
                 maxIfNotPassed,
                 autograderPoints,
-                otherMarking);
+                otherMarking,
+                addedRules);
+    }
+
+    CourseTerms withAddedRules(List<Rule> rules) {
+        return new CourseTerms(
+                course, deadline, hints, dropped, late, parts, maxIfNotPassed, autograderPoints, marking, rules);
     }
 
     public Optional<Deadline> due() {

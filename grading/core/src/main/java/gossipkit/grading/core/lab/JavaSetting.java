@@ -25,11 +25,7 @@ public final class JavaSetting {
     }
 
     private Optional<CardNode> find(String... path) {
-        Optional<CardNode> node = root;
-        for (String key : path) {
-            node = node.map(parent -> parent.entriesIfAny().get(key));
-        }
-        return node;
+        return root.flatMap(node -> node.below(path));
     }
 
     private static JavaRelease release(CardNode node) {

@@ -186,8 +186,8 @@ public record Lab(
         }
         Stream<Rule> statements =
                 statementIds().stream().filter(id -> !terms.dropsCheck(id)).flatMap(id -> statementAsRule(id).stream());
-        return Stream.concat(statements, bonus.stream().flatMap(part -> part.rules().stream()))
-                .toList();
+        Stream<Rule> ofBonus = bonus.stream().flatMap(part -> part.rules().stream());
+        return Stream.of(statements, addedRules().stream(), ofBonus).flatMap(Function.identity()).toList();
     }
 
     /** For an error about a check that this lab lacks: says so if its marking may be the cause, and is empty otherwise. */
@@ -309,22 +309,22 @@ public record Lab(
 
     /** Whether the task with that id belongs to the bonus, even if the course drops it. */
     public boolean isBonusTask(String itemId) {
-        return Labs.whole(id).item(itemId).map(Item::bonus).orElse(false);
+        return Labs.defaults(id).item(itemId).map(Item::bonus).orElse(false);
     }
 
     /** Whether the course drops no task of the exercise. */
     public boolean hasAllTasks() {
-        return Labs.whole(id).exercise.items().stream().map(Item::id).noneMatch(terms::drops);
+        return Labs.defaults(id).exercise.items().stream().map(Item::id).noneMatch(terms::drops);
     }
 
     /** The classic mistakes, and those that the course waives. */
     public List<ClassicMistake> allClassicMistakes() {
-        return Labs.whole(id).classicMistakes;
+        return Labs.defaults(id).classicMistakes;
     }
 
     /** Whether the check with that id runs a guarantee with a later task that the course drops. */
     public boolean runsWithDroppedTask(String checkId) {
-        return Labs.whole(id)
+        return Labs.defaults(id)
                 .laterTask(checkId)
                 .map(Item::id)
                 .filter(terms::drops)
@@ -352,9 +352,18 @@ public record Lab(
         return guarantee(checkId).map(one -> one.check().equals(checkId)).orElse(true);
     }
 
-    /** All rules, those of the bonus last. */
+    /** All rules: those of the exercise, of the bonus, and of the course. */
     public List<Rule> rules() {
-        return parts().stream().flatMap(part -> part.rules().stream()).toList();
+        return Stream.concat(parts().stream().flatMap(part -> part.rules().stream()), addedRules().stream()).toList();
+    }
+
+    /** The rules that the course adds. A submission passes only if it keeps them. */
+    public List<Rule> addedRules() {
+        return terms.addedRules();
+    }
+
+    Lab withAddedRules(List<Rule> rules) {
+        return with(passMark, Item::points, classicMistakes, terms.withAddedRules(rules), java);
     }
 
     /** The rule with that id. */

@@ -41,7 +41,8 @@ final class LabSettings {
             MAX_IF_NOT_PASSED,
             AUTOGRADER,
             JavaSetting.KEY,
-            DroppedChecks.KEY);
+            DroppedChecks.KEY,
+            AddedRules.KEY);
 
     private static final int TOTAL = 100;
     private static final int HINTS_MAX = 3;
@@ -89,7 +90,8 @@ final class LabSettings {
                         find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
                         find(keys, MAX_IF_NOT_PASSED).map(node -> node.number(0, TOTAL)),
                         find(keys, AUTOGRADER).map(LabSettings::autograderPoints),
-                        marking),
+                        marking,
+ original.addedRules()),
                 original.java());
     }
 
@@ -222,5 +224,6 @@ final class LabSettings {
                 .forEach(item -> points.put(item, 0));
         terms.droppedChecks()
                 .forEach(id -> settings.withArrayProperty(DroppedChecks.KEY).add(id));
+        terms.addedRules().forEach(rule -> settings.withObjectProperty(AddedRules.KEY).put(rule.id(), rule.sentence()));
     }
 }

@@ -57,7 +57,7 @@ public final class Labs {
      * @throws UsageError if there is none, or its card or the course's settings are wrong
      */
     public static synchronized Lab of(String id) {
-        Lab card = whole(id);
+        Lab card = defaults(id);
         return SET.computeIfAbsent(id, name -> settings().applyTo(card).withVisiblePoints());
     }
 
@@ -76,19 +76,24 @@ public final class Labs {
     /**
      * Replaces the course's settings in this process by a newer text of {@code course.yaml}.
      *
-     * @throws UsageError if the text is wrong or sets another Java release; nothing changes then
+     * @throws UsageError if the text is wrong, or sets another Java release or other rules; nothing changes then
      */
     public static synchronized void reload(String text) {
         JavaSetting edited = new JavaSetting(settingsFile(), text);
         if (names().stream().anyMatch(lab -> edited.of(lab) != java().of(lab))) {
             throw new UsageError(settingsFile() + " now sets another Java release: start this command again");
         }
+        if (names().stream()
+                .map(Labs::defaults)
+                .anyMatch(lab -> !AddedRules.read(settingsFile(), text, lab).equals(lab.addedRules()))) {
+            throw new UsageError(settingsFile() + " now adds other rules: start this command again");
+        }
         settings = parse(Optional.of(text));
         SET.clear();
     }
 
     private static CourseSettings parse(Optional<String> text) {
-        return CourseSettings.read(settingsFile(), text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
+        return CourseSettings.read(settingsFile(), text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::defaults);
     }
 
     private static String settingsFile() {
@@ -104,23 +109,43 @@ public final class Labs {
     }
 
     /**
-     * The lab of that name as its card has it, with all its tasks, but with the course's Java release.
+     * The lab of that name as its card has it, but with the course's Java release and added rules.
      *
      * @throws UsageError if there is none, or its card is wrong
      */
-    public static Lab whole(String id) {
+    public static Lab defaults(String id) {
         if (!has(id)) {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
         JavaRelease release = java().of(id);
-        return READ.computeIfAbsent(
-                id,
-                name -> LabCard.read(card(name), ProjectJar.onClassPath(name)).with(release));
+        return READ.computeIfAbsent(id, name -> {
+            Lab lab = LabCard.read(card(name), ProjectJar.onClassPath(name)).with(release);
+            return lab.withAddedRules(AddedRules.read(settingsFile(), ActiveCourse.settings().orElse(""), lab));
+        });
+    }
+
+    /**
+     * The lab with all its tasks, and with all checks that its reference must pass. An added rule may contradict any
+     * check that the course drops or does not run, so such a lab lacks those.
+     *
+     * @throws UsageError if there is none, or its card is wrong
+     */
+    public static Lab whole(String id) {
+        Lab all = defaults(id);
+        if (all.addedRules().isEmpty()) {
+            return all;
+        }
+        Lab ofCourse = of(id);
+        return withChecksOf(ofCourse, all).without(ofCourse.terms().droppedChecks());
     }
 
     /** That lab with all its tasks, and with the checks that its marking runs. */
     public static Lab wholeInMarkingOf(Lab lab) {
-        return lab.marking() == Marking.PAGE ? whole(lab.id()).with(Marking.PAGE) : whole(lab.id());
+        return withChecksOf(lab, whole(lab.id()));
+    }
+
+    private static Lab withChecksOf(Lab marked, Lab lab) {
+        return marked.marking() == Marking.PAGE ? lab.with(Marking.PAGE) : lab;
     }
 
     /** The parsed card of a lab that exists. */
@@ -161,7 +186,7 @@ public final class Labs {
     /** The names of the labs for which the course has settings, checks or a folder. None without a course. */
     public static List<String> namesOfCourse() {
         Stream<String> withFiles = ActiveCourse.folder().stream()
-                .flatMap(course -> Stream.of(course.labs(), course.checks(), course.visibleChecks()))
+                .flatMap(course -> Stream.of(course.labs(), course.checks(), course.visibleChecks(), course.references()))
                 .flatMap(folder -> CourseFolder.labsIn(folder).stream());
         return Stream.concat(settings().labs().stream(), withFiles)
                 .filter(Labs::has)

@@ -31,7 +31,7 @@ public final class Prerequisites {
 
     /** The prerequisites in a lab's {@code lab.yaml}, whatever the course sets. */
     public static Prerequisites of(Lab lab) {
-        return new Prerequisites(Labs.whole(lab.id()), Labs.card(lab.id()));
+        return new Prerequisites(Labs.defaults(lab.id()), Labs.card(lab.id()));
     }
 
     /** The default for a mistake: its task and all earlier ones, since skipping any of them may cause the symptom. */

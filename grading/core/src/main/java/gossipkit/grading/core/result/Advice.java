@@ -42,7 +42,7 @@ public record Advice(GradeReport report) {
         }
         Set<Object> costlyCauses = task.failures().stream()
                 .filter(check -> check.essential()
-                        || check.showsClassicMistake()
+                        || report.preventsPass(check)
                         || !task.item().bonus() && report.diagnosis().canExplainGuarantee(check))
                 .map(CheckReport::cause)
                 .collect(Collectors.toSet());

@@ -223,15 +223,15 @@ public record CheckReport(
         return replay.map(token -> kit.line("replay", token, subject));
     }
 
-    /** The same under that name, with its outcome and nothing else. */
-    CheckReport unnamed(String name) {
+    /** The same under that name, with only its outcome and those of the rules that it is about. */
+    CheckReport unnamed(String name, List<Rule> told) {
         return new CheckReport(
                 name,
                 essential,
                 hidden,
-                List.of(),
+                rules.stream().filter(told::contains).toList(),
                 outcome,
-                List.of(),
+                broken.stream().filter(told::contains).toList(),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),

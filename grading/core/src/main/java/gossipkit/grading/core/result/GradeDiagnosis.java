@@ -34,7 +34,7 @@ public record GradeDiagnosis(GradeReport report) {
             return FailureGroup.of(report.items());
         }
         Set<Object> causes = causesOfUnmetGuarantees();
-        return FailureOrder.of(report.items(), check -> check.showsClassicMistake() || causes.contains(check.cause()));
+        return FailureOrder.of(report.items(), check -> report.preventsPass(check) || causes.contains(check.cause()));
     }
 
     /** The failures of the next task, and of all tasks before the first one that fails its essential check. */
@@ -112,8 +112,8 @@ public record GradeDiagnosis(GradeReport report) {
      */
     public Optional<ItemReport> nextTask() {
         List<FailureGroup> groups = groups();
-        boolean showsClassic = FailureGroup.checksOf(groups).stream().anyMatch(CheckReport::showsClassicMistake);
-        if (report.hasEnoughPoints() && showsClassic
+        boolean preventsPass = FailureGroup.checksOf(groups).stream().anyMatch(report::preventsPass);
+        if (report.hasEnoughPoints() && preventsPass
                 || !causesOfUnmetGuarantees().isEmpty()) {
             return report.lab().marking() == Marking.PAGE
                     ? nextTaskAmong(report.items(), groups)

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import gossipkit.grading.core.lab.Rule;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import gossipkit.grading.core.base.FileSelection;
@@ -283,9 +284,31 @@ public record GradeReport(
         return !(verdict == Verdict.GRADED && hasFullScore() && works() && isConclusive);
     }
 
-    /** Whether all guarantees hold, and it shows no symptom of a classic mistake. */
+    /** Whether all guarantees and added rules hold, and it shows no symptom of a classic mistake. */
     public boolean works() {
-        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty();
+        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty() && unmetAddedRules().isEmpty();
+    }
+
+    /** The rules of the course that a check has not earned. Code that is missing or throws does not keep a rule. */
+    public List<Rule> unmetAddedRules() {
+        return lab().addedRules().stream()
+                .filter(rule -> !failuresOf(rule).isEmpty())
+                .toList();
+    }
+
+    /** The checks outside the bonus that have not earned that rule. */
+    public List<CheckReport> failuresOf(Rule rule) {
+        return items.stream()
+                .filter(task -> !task.item().bonus())
+                .flatMap(task -> task.failures().stream())
+                .filter(check -> check.broken().contains(rule))
+                .toList();
+    }
+
+    /** Whether that failed check of a task alone prevents the pass, by a classic mistake or an added rule. */
+    boolean preventsPass(CheckReport check) {
+        return check.showsClassicMistake()
+                || lab().addedRules().stream().anyMatch(rule -> failuresOf(rule).contains(check));
     }
 
     /** The checks of guarantees that decide the pass: all but those with a later task, or at scale. */

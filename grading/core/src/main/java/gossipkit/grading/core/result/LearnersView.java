@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -24,8 +25,8 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
     public GradeReport of(GradeReport report) {
         GradeReport redacted = hiddenChecks ? report : report.redacted(problem -> redact(problem, report));
         GradeReport named = redacted.with(
-                report.items().stream().map(this::of).toList(),
-                report.bonusItems().stream().map(this::of).toList());
+                report.items().stream().map(task -> of(task, report.lab())).toList(),
+                report.bonusItems().stream().map(task -> of(task, report.lab())).toList());
         return seed ? named : named.with(report.header().withoutSeed()).withEachCheck(CheckReport::withoutSeed);
     }
 
@@ -45,13 +46,14 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
                 : problem;
     }
 
-    private ItemReport of(ItemReport item) {
+    private ItemReport of(ItemReport item, Lab lab) {
         List<CheckReport> checks = new ArrayList<>();
         List<String> advice = new ArrayList<>();
         int hidden = 0;
         for (CheckReport check : item.checks()) {
             boolean unnamed = check.hidden() && !hiddenChecks;
-            CheckReport shown = unnamed ? check.unnamed(name(item.item(), ++hidden)) : check;
+            // The pass depends on the added rules, which the instructions state anyway.
+            CheckReport shown = unnamed ? check.unnamed(name(item.item(), ++hidden), lab.addedRules()) : check;
             checks.add(shown);
             if (item.isAdvice(check)) {
                 advice.add(shown.id());

@@ -62,7 +62,7 @@ final class CompilerHost {
     private void answer(Decoder request) throws IOException {
         int kind = request.u8();
         String name = request.text();
-        Lab lab = Labs.whole(request.text()).with(JavaRelease.valueOf(request.text()));
+        Lab lab = Labs.defaults(request.text()).with(JavaRelease.valueOf(request.text()));
         TreeMap<String, String> files = new TreeMap<>();
         while (request.hasMore()) {
             files.put(request.text(), request.text());

@@ -88,7 +88,7 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives. */
     public Path exercise(Lab lab) {
-        String usual = ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab);
+        String usual = ActiveCourse.owns(lab.id()) && ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab);
         return rootOf(lab).resolve(project(lab).map(ProjectPlace::sources).orElse(usual));
     }
 
@@ -107,10 +107,36 @@ public record KitFolder(Path root) {
         return rootOf(lab).resolve("exercise/" + lab);
     }
 
-    /** Where the reference lives; a learners' kit has no such folder. */
+    /** Where the reference lives, with a course's changes; a learners' kit has no such folder. */
     public Path solution(Lab lab) {
         return ActiveCourse.reference(lab.id())
                 .orElse(rootOf(lab).resolve("solution/src/main/java/gossipkit/solution/" + lab));
+    }
+
+    /** The kit's reference of one of its own labs, without a course's changes. */
+    public Path ownSolution(String lab) {
+        return root.resolve("solution/src/main/java/gossipkit/solution/" + lab);
+    }
+
+    /** The file that an author edits, for a source of the reference of a lab that is not imported. */
+    public Path sourceOfReference(Lab lab, String name) {
+        if (!ActiveCourse.changesReference(lab.id())) {
+            return solution(lab).resolve(name);
+        }
+        Path ofCourse = ActiveCourse.folder().orElseThrow().references().resolve(lab.id()).resolve(name);
+        return Files.exists(ofCourse) ? ofCourse : ownSolution(lab.id()).resolve(name);
+    }
+
+    /** The kit's reference, if a course has another one. */
+    public Optional<Path> publishedSolution(Lab lab) {
+        return ActiveCourse.changesReference(lab.id())
+                ? Optional.of(ownSolution(lab.id()))
+                : Optional.of(publishedInPackage(lab)).filter(Files::isDirectory);
+    }
+
+    /** Only in a platform's package, whose reference is the course's: the kit's reference. */
+    public Path publishedInPackage(Lab lab) {
+        return root.resolve("mutants/published/" + lab);
     }
 
     /** Whether it was handed out to learners: there is no reference in it. */
@@ -223,6 +249,11 @@ public record KitFolder(Path root) {
                 .map(course -> course.mutants().resolve(mutant.lab().id()).resolve(name))
                 .filter(Files::exists)
                 .orElse(diffsInModule(mutant.lab()).resolve(name));
+    }
+
+    /** The diff of that mutant, or the folder of the published solution. */
+    public Path sourceOf(KnownMutant mutant) {
+        return mutant.isPublishedSolution() ? publishedSolution(mutant.lab()).orElseThrow() : diff(mutant);
     }
 
     /** The source of a class of checks, in the course or else in the kit. */

@@ -9,7 +9,7 @@ import gossipkit.grading.core.lab.Lab;
  * @param id as in {@code mutant:ID}
  * @param title the mistake in a few words
  * @param rule the rule that it breaks; empty if it names none
- * @param origin {@code sheet}, {@code kit} or {@code pit}
+ * @param origin {@code sheet}, {@code kit}, {@code pit} or {@link #PUBLISHED}
  * @param declared the item that must catch it
  * @param belief what its author believed
  * @param wrong why that is wrong
@@ -19,6 +19,14 @@ public record KnownMutant(
 
     /** What stands before its id on a command line. */
     public static final String PREFIX = "mutant:";
+
+    /** The origin of the kit's own reference, which is a mutant in a course that adds a rule. */
+    static final String PUBLISHED = "published";
+
+    /** Whether it is the kit's own reference, and so has no diff. */
+    public boolean isPublishedSolution() {
+        return origin.equals(PUBLISHED);
+    }
 
     /** How a command line names it. */
     public String argument() {

@@ -1,5 +1,8 @@
 package gossipkit.grading.core.submission;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -21,6 +24,7 @@ public final class KnownMutants {
     private final KitFolder kit;
     private final Optional<MutantModule> module;
     private final SourceScanCache scans = new SourceScanCache();
+    private final Map<Lab, List<KnownMutant>> misfits = new ConcurrentHashMap<>();
 
     /** The mutants on the class path, of the reference in that kit. */
     public KnownMutants(KitFolder kit) {
@@ -55,12 +59,35 @@ public final class KnownMutants {
     }
 
     /**
-     * All of them, those of the exercise sheet first, those of the bonus too.
+     * All that fit their reference, those of the exercise sheet first, those of the bonus too. The published solutions
+     * that a course's rules make wrong come last.
      *
      * @throws UsageError if this kit has no mutants, or their catalogue is broken
      */
     public List<KnownMutant> list() {
-        return module().list();
+        Stream<KnownMutant> written =
+                module().list().stream().filter(mutant -> !misfits(mutant.lab()).contains(mutant));
+        Stream<KnownMutant> published = Labs.namesOfCourse().stream()
+                .flatMap(lab -> new PublishedSolution(kit, Labs.of(lab)).asMutant().stream());
+        return Stream.concat(written, published).toList();
+    }
+
+    /** The kit's mutants that are left out, because a course has changed the code that they change or use. */
+    public List<KnownMutant> misfits(Lab lab) {
+        if (!ActiveCourse.changesReference(lab.id())) {
+            return List.of();
+        }
+        return misfits.computeIfAbsent(lab, _ -> {
+            List<KnownMutant> ofKit = of(lab, module().list()).stream()
+                    .filter(mutant -> !kit.diff(mutant).startsWith(kit.diffs(lab)))
+                    .toList();
+            return module().misfits(kit, lab, ofKit);
+        });
+    }
+
+    /** Whether that is the id of one of the lab's {@link #misfits}. */
+    public boolean isMisfit(Lab lab, String id) {
+        return misfits(lab).stream().map(KnownMutant::id).anyMatch(id::equals);
     }
 
     /** Those of them that change the reference of that lab. */
@@ -84,6 +111,9 @@ public final class KnownMutants {
     public KnownMutant known(String id) {
         List<KnownMutant> all = list();
         return all.stream().filter(mutant -> mutant.id().equals(id)).findFirst().orElseThrow(() -> {
+            if (module().list().stream().map(KnownMutant::id).anyMatch(id::equals)) {
+                return new UsageError("the mutant " + id + " is left out, because it does not fit your course's reference");
+            }
             List<String> ids = all.stream().map(KnownMutant::id).toList();
             return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, ids));
         });
@@ -101,6 +131,9 @@ public final class KnownMutants {
      * @throws Ungradable if its diff does not fit the reference, or the disk fails: no fault of the mutant's
      */
     public SubjectSources sources(KnownMutant mutant) throws Ungradable {
+        if (mutant.isPublishedSolution()) {
+            return new PublishedSolution(kit, mutant.lab()).sources();
+        }
         String name = mutant.argument();
         try {
             return new SubjectSources(name, mutant.lab(), module().sources(mutant, kit.solution(mutant.lab())));

@@ -61,6 +61,13 @@ public interface MutantModule {
     SortedMap<String, String> sources(KnownMutant mutant, Path solution) throws IOException;
 
     /**
+     * Those of the mutants whose diff does not apply to a reference that a course has changed, or then does not compile.
+     *
+     * @throws UsageError if that reference itself does not compile
+     */
+    List<KnownMutant> misfits(KitFolder kit, Lab lab, List<KnownMutant> mutants);
+
+    /**
      * The text of the diff that turns a reference into those edited files.
      *
      * @param header the lines that say what the mutant is

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.submission.MutantModule.Opened;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -56,6 +58,11 @@ class KnownMutantsTest {
                 throw new UsageError("broken.diff: no longer fits");
             }
             return new TreeMap<>(Map.of("GossipProtocol.java", "mutated"));
+        }
+
+        @Override
+        public List<KnownMutant> misfits(KitFolder kit, Lab lab, List<KnownMutant> mutants) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

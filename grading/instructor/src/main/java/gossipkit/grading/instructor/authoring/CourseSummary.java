@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.authoring;
 
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 public record CourseSummary(Lab lab, Lab card) {
 
     public CourseSummary(Lab lab) {
-        this(lab, Labs.whole(lab.id()));
+        this(lab, Labs.defaults(lab.id()));
     }
 
     /** The settings that differ from lab.yaml, and the hidden or added checks, a line each. */
@@ -59,6 +60,10 @@ public record CourseSummary(Lab lab, Lab card) {
         }
         droppedTasks().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
         lab.terms().droppedChecks().forEach(id -> lines.add("dropped: check " + id));
+        lab.addedRules().forEach(rule -> lines.add("added rule " + rule + ": " + rule.sentence()));
+        ActiveCourse.folder().stream()
+                .flatMap(course -> course.referenceSources(lab.id()).stream())
+                .forEach(file -> lines.add("your file of the reference: " + file.getFileName()));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
         // A visible class of an imported lab may have hidden tests.
         List<Class<?>> shown =
@@ -87,7 +92,7 @@ public record CourseSummary(Lab lab, Lab card) {
                 continue;
             }
             checks.stream()
-                    .filter(check -> isHiddenOrAdded(check) && !check.essential())
+                    .filter(check -> isHiddenOrAdded(check) && !check.essential() && !check.isAboutAddedRule())
                     .forEach(check -> lines.add(lab + ": with \"rules: false\", your check " + check.id()
                             + " earns nothing. To let it count, write @Check(essential = true)"));
         }
@@ -122,6 +127,7 @@ public record CourseSummary(Lab lab, Lab card) {
                                     + check.item().id()));
         }
         lines.addAll(notesOnClassicMistakes());
+        lines.addAll(notesOnAddedRules());
         lab.terms()
                 .maxIfNotPassed()
                 .filter(cap -> cap >= lab.passMark())
@@ -154,6 +160,19 @@ public record CourseSummary(Lab lab, Lab card) {
         if (!droppedTasks().isEmpty() && !lab.classicMistakes().isEmpty()) {
             lines.add("these classic mistakes still prevent a pass: " + joined(lab.classicMistakes())
                     + ". \"classicMistakes: []\" waives them all");
+        }
+        return lines;
+    }
+
+    private List<String> notesOnAddedRules() {
+        List<String> lines = new ArrayList<>();
+        for (Rule rule : lab.addedRules()) {
+            CheckCatalogue.unverified(lab).of(rule).stream()
+                    .map(CheckInfo::item)
+                    .distinct()
+                    .filter(task -> !Prerequisites.of(card).ofGuarantees().contains(task))
+                    .forEach(task -> lines.add("a pass needs the rule " + rule + ", and so also task " + task.task()
+                            + ", " + task.id() + ". The instructions say so"));
         }
         return lines;
     }

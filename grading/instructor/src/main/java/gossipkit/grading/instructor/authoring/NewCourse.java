@@ -33,7 +33,7 @@ public final class NewCourse {
         List<String> builtInLabs = Labs.namesOfKit();
         String labs = Labs.all().stream()
                 .filter(lab -> builtInLabs.contains(lab.id()))
-                .map(lab -> settingsSectionOf(Labs.whole(lab.id())))
+                .map(lab -> settingsSectionOf(Labs.defaults(lab.id())))
                 .collect(Collectors.joining());
         // Editors get a copy, because the kit has another path on each machine and after each upgrade.
         String schema = TextFile.read(kit.root().resolve("grading/schemas/course.schema.json"));

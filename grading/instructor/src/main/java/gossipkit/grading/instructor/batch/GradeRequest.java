@@ -61,7 +61,7 @@ public record GradeRequest(
 
     /** The lab that a request with those components grades. */
     static Lab labToGrade(String lab, List<String> dropped, JavaRelease java, boolean byPage) {
-        return Labs.whole(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
+        return Labs.defaults(lab).without(dropped).with(java).with(byPage ? Marking.PAGE : Marking.RULES);
     }
 
     /** Its kind of task in the queue, see {@link GradeQueue#taskName}. */

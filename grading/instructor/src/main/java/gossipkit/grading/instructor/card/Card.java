@@ -54,7 +54,7 @@ public final class Card {
             expect(card, "pass", path(kit, variant)).put("score", 100.0);
         }
         for (KnownMutant mutant : KnownMutants.of(lab, mutants)) {
-            deploy.withObject("files").put(path(kit, kit.diff(mutant)), mutant.title());
+            deploy.withObject("files").put(path(kit, kit.sourceOf(mutant)), mutant.title());
             expect(card, "fail", mutant.argument()).put("item", mutant.declared());
         }
         return card;

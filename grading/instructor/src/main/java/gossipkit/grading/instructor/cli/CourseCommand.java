@@ -1,5 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.ReplacedFiles;
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
@@ -72,6 +75,8 @@ final class CourseCommand extends Subcommand {
             } else {
                 terminal.println("\n" + lab + ", fingerprint " + Fingerprint.of(lab));
                 lines.forEach(line -> terminal.println("  " + line));
+                new ReplacedFiles(course, equipment.kit()).changesByKit(lab.id()).forEach(terminal::println);
+                showLeftOut(lab);
                 showCost(lab);
             }
         }
@@ -92,6 +97,20 @@ final class CourseCommand extends Subcommand {
                         new CourseSummary(lab).warnings().stream()))
                 .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();
+    }
+
+    /** Counts the kit's mutants and variants that the course's reference and rules make useless. */
+    private void showLeftOut(Lab lab) {
+        KitFolder kit = equipment.kit();
+        int misfits = equipment.subjects().mutants().misfits(lab).size();
+        if (misfits > 0) {
+            terminal.println("  mutants that do not fit your reference, and are left out: " + misfits);
+        }
+        if (!lab.addedRules().isEmpty()) {
+            int all = Samples.folders(kit.variants(lab)).size();
+            int broken = all - Samples.namesOfVariants(lab, kit).size();
+            terminal.println("  variants that break an added rule, and are left out: " + broken + " of " + all);
+        }
     }
 
     /** Only where a record or the cache has the mutants' failures: grading them all would take minutes. */

@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.mutation.Samples;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Lab;
@@ -32,6 +34,17 @@ public record Bug(KnownMutant mutant, String source) {
      */
     public static List<Bug> all(KitFolder kit, Lab lab) {
         return Files.exists(kit.bugs(lab)) ? inVariant(kit, lab) : inReference(kit, lab);
+    }
+
+    /** @throws UsageError if the class that the bugs are planted in breaks a rule that the course adds */
+    public static void requireCorrectCode(KitFolder kit, Lab lab) {
+        if (Files.exists(kit.bugs(lab))
+                && !lab.addedRules().isEmpty()
+                && !Samples.namesOfVariants(lab, kit).contains(fileOf(kit, lab).get("variant").text())) {
+            throw new UsageError("the hunt of " + lab + " has no code in this course: its bugs are planted in "
+                    + original(kit, lab) + ", which breaks a rule under addedRules. Hunt in another lab, or with a"
+                    + " course that does not add these rules");
+        }
     }
 
     /** The name of the right class that the bugs of a lab are planted in. */
@@ -67,6 +80,9 @@ public record Bug(KnownMutant mutant, String source) {
         KnownMutants mutants = new KnownMutants(kit);
         List<Bug> bugs = new ArrayList<>();
         file.get("bugs").entries().forEach((id, bug) -> {
+            if (mutants.isMisfit(lab, id)) {
+                return;
+            }
             KnownMutant mutant = mutants.known(id);
             if (!mutant.lab().equals(lab)) {
                 throw bug.wrong("is a mutant of the lab " + mutant.lab());

@@ -65,6 +65,7 @@ public final class Hunt {
             throw new UsageError("the hunt in " + folder + " is about the lab " + lab + ": name a new folder for "
                     + named.orElseThrow());
         }
+        Bug.requireCorrectCode(kit, lab);
         task = HuntTask.of(kit, lab);
     }
 

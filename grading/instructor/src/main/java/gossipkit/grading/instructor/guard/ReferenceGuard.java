@@ -58,13 +58,24 @@ public final class ReferenceGuard {
      */
     public void require(boolean insideGrader) {
         // In a tests-only lab, the checks are not graded.
-        if (lab.isTestsOnly() || ActiveCourse.sourceHash(lab.id(), true).isEmpty() && !differsFromRecord()) {
+        if (lab.isTestsOnly() || !isChangedByCourse() && !differsFromRecord()) {
             return;
         }
+        addedRules().requireChecks();
         List<Loss> losses = referenceLosses(insideGrader);
         if (!losses.isEmpty()) {
             throw new UsageError(failureMessage(losses) + ". Then run the command again");
         }
+    }
+
+    private boolean isChangedByCourse() {
+        return ActiveCourse.sourceHash(lab.id(), true).isPresent()
+                || ActiveCourse.changesReference(lab.id())
+                || !lab.addedRules().isEmpty();
+    }
+
+    private AddedRuleGuard addedRules() {
+        return new AddedRuleGuard(equipment.kit(), equipment.checks().apply(lab));
     }
 
     private List<Loss> referenceLosses(boolean insideGrader) {
@@ -101,7 +112,11 @@ public final class ReferenceGuard {
         UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
         List<Loss> losses = check.losses(seed, () -> {
             try (ProgressLine progress = terminal.progress("checks of the reference")) {
-                return unjudged.watch(() -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));
+                List<Loss> found = unjudged.watch(() -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));
+                if (found.isEmpty()) {
+                    addedRules().requirePublishedSolutionToFail(loader, seed);
+                }
+                return found;
             }
         });
         if (!unjudged.problems().isEmpty()) {
@@ -155,6 +170,20 @@ public final class ReferenceGuard {
         return hints.toString();
     }
 
+    private String remedyForChangedLab(List<CheckInfo> failed) {
+        String folder = "the course's folder reference/" + lab;
+        if (!ActiveCourse.changesReference(lab.id())) {
+            return "Copy the files that the added rule changes from " + equipment.kit().solution(lab) + " into " + folder
+                    + ", and edit them there";
+        }
+        List<String> builtIn = failed.stream().filter(CheckInfo::isBuiltIn).map(CheckInfo::id).toList();
+        if (builtIn.isEmpty()) {
+            return "Correct the files in " + folder + (failed.isEmpty() ? "" : ", or your check");
+        }
+        return "Correct the files in " + folder + ". If an added rule contradicts the kit's checks, drop them in"
+                + " course.yaml: dropChecks: " + builtIn;
+    }
+
     private String remedy(List<Loss> losses) {
         KitFolder kit = equipment.kit();
         CheckCatalogue checks = equipment.checks().apply(lab);
@@ -163,6 +192,9 @@ public final class ReferenceGuard {
                 .toList();
         if (ActiveCourse.owns(lab.id())) {
             return hintsOn(failed) + "Correct the check, the reference or " + kit.card(lab);
+        }
+        if (ActiveCourse.changesReference(lab.id()) || failed.stream().anyMatch(CheckInfo::isAboutAddedRule)) {
+            return remedyForChangedLab(failed);
         }
         List<String> remedies = new ArrayList<>();
         List<CheckInfo> added =

@@ -57,7 +57,7 @@ final class CourseInstructions {
     }
 
     CourseInstructions(Lab lab) {
-        this(lab, Labs.whole(lab.id()));
+        this(lab, Labs.defaults(lab.id()));
     }
 
     /** Returns the page with that file name, adapted to the course. */
@@ -89,7 +89,7 @@ final class CourseInstructions {
         if (lab.terms().hints().isPresent()) {
             text = HINT_OFFER.matcher(text).replaceAll("");
         }
-        return withNoteBelowTitle(name, text, words);
+        return withNoteBelowTitle(name, words.addedRules().atTasks(lab, text), words);
     }
 
     private String withNoteBelowTitle(String name, String text, Words words) {
@@ -168,7 +168,7 @@ final class CourseInstructions {
     }
 
     private String passSentence(MatchResult sentence, Words words) {
-        String start = sentence.group(1) + lab.passMark();
+        String start = sentence.group(1) + words.addedRules().beforePoints(lab) + lab.passMark();
         if (!dropsGuarantees() && lab.classicMistakes().equals(defaults.classicMistakes())) {
             return start + sentence.group(2);
         }
@@ -187,6 +187,7 @@ final class CourseInstructions {
         List<String> lines = new ArrayList<>();
         lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(MarkdownText.escape(name))));
         lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(MarkdownText.escape(time))));
+        lines.addAll(words.addedRules().lines(lab));
         lines.addAll(words.marking().lines(lab));
         if (lab.java() != JavaRelease.DEFAULT) {
             lines.add("Java " + lab.java().number());
@@ -256,7 +257,8 @@ final class CourseInstructions {
             String pageIsAll,
             String hours,
             String to,
-            MarkingNotice marking) {
+            MarkingNotice marking,
+ AddedRuleNotices addedRules) {
 
         static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
                 + " [The instructions](README.md) have yours.";
@@ -292,7 +294,7 @@ final class CourseInstructions {
                 "This page is the whole lab.",
                 "Time (estimated): %s hours",
                 " to ",
-                MarkingNotice.ENGLISH);
+                MarkingNotice.ENGLISH, AddedRuleNotices.ENGLISH);
 
         static final Words FRENCH = new Words(
                 "Cours : **%s**",
@@ -320,6 +322,6 @@ final class CourseInstructions {
                 "Cette page est tout l'énoncé.",
                 "Durée (estimée) : %s heures",
                 " à ",
-                MarkingNotice.FRENCH);
+                MarkingNotice.FRENCH, AddedRuleNotices.FRENCH);
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import java.util.stream.Stream;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
@@ -86,7 +87,7 @@ public interface HandoutForm {
 
     /** The folders with sources whose names and lines no handout may have. */
     default List<Path> secretSources(KitFolder kit) {
-        return List.of(kit.solution(lab()));
+        return Stream.concat(Stream.of(kit.solution(lab())), kit.publishedSolution(lab()).stream()).toList();
     }
 
     /** Removes the paths that are not searched for the kit's secrets. */

@@ -47,6 +47,7 @@ public final class KitSecrets {
             }
             // A course's hidden checks and diffs are never copied, and their names may be common words.
             List<KnownMutant> ofKit = mutants.stream()
+                    .filter(mutant -> !mutant.isPublishedSolution())
                     .filter(mutant -> ActiveCourse.folder()
                             .filter(course -> kit.diff(mutant).startsWith(course.root()))
                             .isEmpty())

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.cli.MoreCommands;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JarBytes;
@@ -52,15 +53,20 @@ record MarkingFiles(KitFolder kit, Lab lab) {
                 PathOrder.nameIn(kit.root(), kit.citedRules()),
                 CourseLab.citedRules(mutants).getBytes(StandardCharsets.UTF_8));
         files.put(PathOrder.nameIn(kit.root(), kit.kills()), PortableFiles.read(kit.kills()));
-        addAll(kit.solution(lab), "solution/src/main/java/gossipkit/solution/", files);
-        addAll(kit.variants(lab), "mutants/variants/", files);
+        addAll(kit.solution(lab), "solution/src/main/java/gossipkit/solution/" + lab, files);
+        for (String variant : Samples.namesOfVariants(lab, kit)) {
+            addAll(kit.variants(lab).resolve(variant), "mutants/variants/" + lab + "/" + variant, files);
+        }
+        if (mutants.stream().anyMatch(KnownMutant::isPublishedSolution)) {
+            addAll(kit.ownSolution(lab.id()), PathOrder.nameIn(kit.root(), kit.publishedInPackage(lab)), files);
+        }
         return files;
     }
 
     /** A package has no course folder, so a course's own lab gets the paths of a built-in lab. */
-    private void addAll(Path folder, String parent, Map<String, byte[]> files) throws IOException {
+    private static void addAll(Path folder, String place, Map<String, byte[]> files) throws IOException {
         for (Path file : CourseFolder.files(folder)) {
-            files.put(parent + lab + "/" + PathOrder.nameIn(folder, file), PortableFiles.read(file));
+            files.put(place + "/" + PathOrder.nameIn(folder, file), PortableFiles.read(file));
         }
     }
 
@@ -70,7 +76,9 @@ record MarkingFiles(KitFolder kit, Lab lab) {
             entries.putAll(CodeSources.contents(code, path -> path.matches(".*\\.class|META-INF/services/.*")));
         }
         for (KnownMutant mutant : mutants) {
+            if (!mutant.isPublishedSolution()) {
             entries.put("gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
+            }
         }
         return JarBytes.of(entries);
     }

@@ -30,7 +30,8 @@ final class CorrectSolutionsReview {
     CorrectSolutionsReview(Subjects subjects, Lab lab) {
         this.subjects = subjects;
         this.lab = lab;
-        this.folders = Samples.folders(subjects.kit().correctSolutions(lab));
+        // They were written for the kit's rules alone.
+        this.folders = lab.addedRules().isEmpty() ? Samples.folders(subjects.kit().correctSolutions(lab)) : List.of();
     }
 
     boolean hasSolutions() {

@@ -42,7 +42,7 @@ public final class CourseReview {
     /** @throws UsageError about the first check that would not run, or would count for nothing */
     public void requireChecks() {
         for (String name : CourseFolder.labsIn(course.visibleChecks())) {
-            Lab lab = Labs.whole(name);
+            Lab lab = Labs.defaults(name);
             // The course's classes come last, so that a repeated id is blamed on them and not on the kit's.
             List<Class<?>> checkClasses = CheckCatalogue.shownClasses(lab).stream()
                     .sorted(Comparator.comparing(ActiveCourse::has))
@@ -52,7 +52,7 @@ public final class CourseReview {
             requireUniqueIds(checkClasses, some -> new CheckCatalogue(lab, some, List.of()));
         }
         for (String name : CourseFolder.labsIn(course.checks())) {
-            Lab lab = Labs.whole(name);
+            Lab lab = Labs.defaults(name);
             List<Class<?>> checkClasses = CheckCatalogue.hiddenClasses(lab);
             hiddenClasses(lab).forEach(type -> requireRunnable(lab, type, checkClasses));
             requireNoFlaw(lab, course.checks());
@@ -150,7 +150,7 @@ public final class CourseReview {
         if (course.diffs().isEmpty()) {
             return;
         }
-        for (KnownMutant mutant : subjects.mutants().list()) {
+        for (KnownMutant mutant : subjects.mutants().module().list()) {
             if (kit.diff(mutant).startsWith(course.mutants())) {
                 requireFit(mutant, LabFileText.read(kit.diff(mutant)));
             }
@@ -158,7 +158,7 @@ public final class CourseReview {
     }
 
     private void requireFit(KnownMutant mutant, LabFileText diff) {
-        Lab lab = Labs.whole(mutant.lab().id());
+        Lab lab = Labs.defaults(mutant.lab().id());
         requireAmong(lab.items().stream().map(Item::id).toList(), "task", mutant.declared(), diff, "\ndeclared:");
         requireAmong(lab.rules().stream().map(Rule::id).toList(), "rule", mutant.rule(), diff, "\nrule:");
         try {

@@ -44,7 +44,7 @@ final class MutantKillReview {
             progress.accept("mutant " + (mutants.indexOf(mutant) + 1) + " of " + mutants.size());
             problemOf(mutant).ifPresent(flaw -> {
                 wrong.add(mutant.id() + " (" + flaw + ")");
-                flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another task"));
+                flaws.add(new Flaw(subjects.kit().sourceOf(mutant), "add a check for it, or declare another task"));
             });
         }
         String detail = wrong.isEmpty() ? mutants.size() + " of " + mutants.size() : "not " + String.join(", ", wrong);

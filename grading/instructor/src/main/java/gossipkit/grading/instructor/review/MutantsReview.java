@@ -51,6 +51,9 @@ final class MutantsReview {
                     .ifPresent(flaws::add);
         }
         for (KnownMutant mutant : mutants) {
+            if (mutant.isPublishedSolution()) {
+                continue;
+            }
             progress.accept(mutant.argument());
             LabFileText diff = LabFileText.read(kit.diff(mutant));
             flaws.addAll(flawsOfHeader(mutant, diff, all));

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import java.nio.file.Path;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -79,11 +80,19 @@ public final class Soak {
         String bonus = lab.bonus().isPresent() ? " and bonus 100.0" : "";
         return finding("the reference gets 100.0" + bonus, failures, "no failures")
                 .blaming(
-                        ActiveCourse.reference(lab.id()).isPresent()
-                                ? subjects.kit().rootOf(lab).resolve("project")
-                                : subjects.kit().solution(lab),
+                        editedReference(),
                         "it or a check is wrong; run "
                                 + KitCommand.of("grade", subjects.reference(lab).argument(), "--seed", "N"));
+    }
+
+    /** The folder in which an author edits the reference. */
+    private Path editedReference() {
+        if (ActiveCourse.changesReference(lab.id())) {
+            return ActiveCourse.folder().orElseThrow().references().resolve(lab.id());
+        }
+        return ActiveCourse.reference(lab.id()).isPresent()
+                ? subjects.kit().rootOf(lab).resolve("project")
+                : subjects.kit().solution(lab);
     }
 
     Finding variants(Consumer<String> doing) {

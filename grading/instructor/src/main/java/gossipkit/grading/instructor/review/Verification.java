@@ -116,7 +116,7 @@ public final class Verification {
         if (!Samples.folders(subjects.kit().trivial(lab)).isEmpty()) {
             all.add(this::trivialSubjects);
         }
-        if (!Samples.folders(subjects.kit().variants(lab)).isEmpty()) {
+        if (!Samples.namesOfVariants(lab, subjects.kit()).isEmpty()) {
             all.add(() -> soak.variants(doing));
         }
         CorrectSolutionsReview solutions = new CorrectSolutionsReview(subjects, lab);

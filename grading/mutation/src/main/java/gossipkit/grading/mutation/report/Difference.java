@@ -27,10 +27,10 @@ public record Difference(String file, int firstLine, int lastLine, String replac
      */
     public static Difference of(SortedMap<String, String> reference, SortedMap<String, String> mutant) {
         String file = reference.keySet().stream()
-                .filter(name -> !reference.get(name).equals(mutant.get(name)))
+                .filter(name -> !lines(reference.get(name)).equals(lines(mutant.getOrDefault(name, ""))))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("nothing differs"));
-        List<AbstractDelta<String>> deltas = DiffUtils.diff(lines(reference.get(file)), lines(mutant.get(file)))
+        List<AbstractDelta<String>> deltas = DiffUtils.diff(lines(reference.get(file)), lines(mutant.getOrDefault(file, "")))
                 .getDeltas();
         return new Difference(
                 file,

@@ -81,6 +81,7 @@ public final class InstructorMarkdown {
                 + "| written mutants | " + report.matrix().scoreText() + " |\n"
                 + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
+                + report.matrix().misfitNote().map(note -> MarkdownText.escape(note) + "\n\n").orElse("")
                 + (report.pit().isComplete() || report.pit().variantsPending()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");

@@ -1,5 +1,6 @@
 package gossipkit.grading.report.text;
 
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
@@ -160,6 +161,7 @@ public final class Result {
         if (namesMistakes(report)) {
             report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
         }
+        rulesToName(report).forEach(rule -> reasons.add("added rule " + rule));
         if (failsAsStarter(report)) {
             reasons.add(STARTER);
         }
@@ -200,6 +202,7 @@ public final class Result {
                                         ? "it breaks "
                                         : isCrash(check) ? "it crashes in the run for " : "a run did not finish for ")
                                 + guarantees(report, check)))
+                .or(() -> addedRules(report).map(rules -> "it does not pass the checks of " + rules))
                 .or(() -> Optional.of("it is " + STARTER).filter(any -> failsAsStarter(report)));
     }
 
@@ -212,7 +215,27 @@ public final class Result {
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
                                 + guarantees(report, check)))
+                .or(() -> addedRules(report).map(rules -> (report.hasEnoughPoints() ? "" : tooFew(report) + ", and ") + "not passing the checks of " + rules))
                 .or(() -> Optional.of(STARTER).filter(any -> failsAsStarter(report)));
+    }
+
+    /** {@code the added rule X1 ("No key begins with sys.")}. A hidden check or a crash quotes no rule, so this does. */
+    private static Optional<String> addedRules(GradeReport report) {
+        List<Rule> rules = rulesToName(report);
+        String quoted = rules.stream()
+                .map(rule -> rule.id() + " (\"" + rule.sentence() + "\")")
+                .collect(Collectors.joining(", "));
+        return rules.isEmpty()
+                ? Optional.empty()
+                : Optional.of((rules.size() == 1 ? "the added rule " : "the added rules ") + quoted);
+    }
+
+    /** For code with too few points, a rule whose task is not written yet is no useful reason. */
+    private static List<Rule> rulesToName(GradeReport report) {
+        return report.unmetAddedRules().stream()
+                .filter(rule -> report.hasEnoughPoints()
+                        || report.score().tenths() > 0 && report.failuresOf(rule).stream().anyMatch(CheckReport::isViolated))
+                .toList();
     }
 
     private static boolean failsAsStarter(GradeReport report) {

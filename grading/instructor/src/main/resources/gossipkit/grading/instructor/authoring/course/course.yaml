@@ -17,6 +17,7 @@ java: 25
 #   passMark     the points that pass, from 0 to 100
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
 #   dropChecks   faulty checks that are not graded, as [TASK.CHECK]. The task's other checks share its points
+#   addedRules   your own rules, as {X1: A sentence.}. Each needs a check, and a change in reference/LAB
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
 #   rules        page makes a short lab, marked by its first page alone. A lab that has one shows the setting below.
 #                false gives a task all its points if its essential checks pass, and otherwise none
