@@ -1,4 +1,4 @@
-@import gossipkit.grading.mutation.MatrixText
+@import gossipkit.grading.mutation.report.MatrixText
 @import gossipkit.grading.mutation.report.MutationPhrases
 @import gossipkit.grading.mutation.report.CoursePage
 @import gossipkit.grading.mutation.report.InstructorReport

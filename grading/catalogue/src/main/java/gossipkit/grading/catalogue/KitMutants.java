@@ -1,15 +1,15 @@
 package gossipkit.grading.catalogue;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.submission.MutantModule.Opened;
-import gossipkit.grading.core.submission.MutantModule.Refreshed;
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.MutantModule;
+import gossipkit.grading.core.submission.MutantModule.Opened;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import gossipkit.mutants.BrokenMutant;
 import gossipkit.mutants.DiffText;
 import gossipkit.mutants.MutantDiff;

@@ -51,14 +51,17 @@ final class MisfitSearch {
             return IncrementalCompiler.of(reference).orElseThrow();
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            throw new UsageError("the reference of " + reference.lab() + " does not compile with the course's files in"
-                    + " reference/" + reference.lab() + ":\n" + why.reason(), why);
+            throw new UsageError(
+                    "the reference of " + reference.lab() + " does not compile with the course's files in"
+                            + " reference/" + reference.lab() + ":\n" + why.reason(),
+                    why);
         }
     }
 
     private boolean fits(MutantDiff diff, IncrementalCompiler incremental) {
         try {
-            SubjectSources mutant = new SubjectSources(diff.header().id(), reference.lab(), diff.apply(reference.files()));
+            SubjectSources mutant =
+                    new SubjectSources(diff.header().id(), reference.lab(), diff.apply(reference.files()));
             if (incremental.compile(mutant).isEmpty()) {
                 compiler.compile(mutant);
             }

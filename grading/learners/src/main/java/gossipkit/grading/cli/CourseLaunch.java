@@ -91,7 +91,8 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         List<Path> classPath = new ArrayList<>(classPathWithoutCourse());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
         MoreCommands.migrateCourses(course, notice -> ErrorLine.notice(notice, StandardOutput.errors()));
-        CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit(), KitFolder.find()::ownSolution);
+        CourseBuild.Kit kit = new CourseBuild.Kit(
+                List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit(), KitFolder.find()::ownSolution);
         Path cache = UserCache.folder().resolve("courses");
         // An import adds the lab that the course already names, or repairs one.
         boolean isImport =

@@ -23,7 +23,8 @@ record AddedRuleTrial(Subjects subjects, Lab lab) {
             return true;
         }
         CheckCatalogue catalogue = CheckCatalogue.of(lab);
-        List<CheckInfo> checks = catalogue.base().stream().filter(CheckInfo::isAboutAddedRule).toList();
+        List<CheckInfo> checks =
+                catalogue.base().stream().filter(CheckInfo::isAboutAddedRule).toList();
         ResultStore cache = new ResultStore(
                 ResultStore.inCache(subjects.kit(), lab, "added rules"),
                 "",
@@ -35,7 +36,8 @@ record AddedRuleTrial(Subjects subjects, Lab lab) {
     private Result run(SubjectSources solution, CheckCatalogue catalogue, List<CheckInfo> checks) {
         try (LoadedSubject loaded = Ungradable.orFault(() -> subjects.load(solution.base()))) {
             Grader grader = new Grader(catalogue, SuiteSettings.outcomesOnly());
-            return new Result(grader.firstKiller(loaded, FailureRecord.SEED, checks).isEmpty());
+            return new Result(
+                    grader.firstKiller(loaded, FailureRecord.SEED, checks).isEmpty());
         }
     }
 }

@@ -1,8 +1,8 @@
 package gossipkit.grading.mutation;
 
-import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.base.Json;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;

@@ -1,12 +1,12 @@
 package gossipkit.grading.mutation;
 
-import java.util.stream.Collectors;
 import gossipkit.grading.core.grade.ReferenceCheck;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +20,12 @@ import java.util.stream.Stream;
  * @param wholeLab the score of the whole lab, if the results are those of a course's marking
  */
 public record KillMatrix(
-        long seed, int seeds, GradeReport reference, List<MutantResult> mutants, List<String> misfits, Optional<Score> wholeLab) {
+        long seed,
+        int seeds,
+        GradeReport reference,
+        List<MutantResult> mutants,
+        List<String> misfits,
+        Optional<Score> wholeLab) {
 
     /** Drops the results if the reference fails a check, since that check would seem to kill every mutant. */
     public KillMatrix {

@@ -104,7 +104,9 @@ public final class MutantRun {
     }
 
     public KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
-        List<String> misfits = subjects.mutants().misfits(grader.lab()).stream().map(KnownMutant::id).toList();
+        List<String> misfits = subjects.mutants().misfits(grader.lab()).stream()
+                .map(KnownMutant::id)
+                .toList();
         return new KillMatrix(seed, seeds, reference, results, misfits, Optional.empty());
     }
 

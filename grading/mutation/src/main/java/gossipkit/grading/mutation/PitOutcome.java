@@ -29,8 +29,10 @@ public record PitOutcome(
     static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, ResultOrigin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
         // The kit's exclusions need not suit a course's reference. One that does not is simply not applied.
-        List<ExclusionProblem> problems = ActiveCourse.changesReference(target.lab().id()) ? List.of() :
-                exclusions.problems(target.exclusionsFile(), results.survivors(), found.unchanged());
+        List<ExclusionProblem> problems =
+                ActiveCourse.changesReference(target.lab().id())
+                        ? List.of()
+                        : exclusions.problems(target.exclusionsFile(), results.survivors(), found.unchanged());
         return new PitOutcome(
                 target.name(),
                 Optional.of(results),

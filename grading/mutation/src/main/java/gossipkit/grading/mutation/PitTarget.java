@@ -101,9 +101,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         if (!isReference) {
             return root.resolve(folder()).resolve(name);
         }
-        return lab().isImported()
-                ? new ProjectFolder(root).sources().origin(name)
-                : kit.sourceOfReference(lab(), name);
+        return lab().isImported() ? new ProjectFolder(root).sources().origin(name) : kit.sourceOfReference(lab(), name);
     }
 
     /** The command-line argument that names this target, relative to the kit's or the course's folder. */

@@ -34,12 +34,16 @@ public final class Samples {
         // A package has only those that were left.
         return kit.isOnPlatform()
                 ? all
-                : all.stream().filter(new AddedRuleTrial(subjects, lab)::isPassedBy).toList();
+                : all.stream()
+                        .filter(new AddedRuleTrial(subjects, lab)::isPassedBy)
+                        .toList();
     }
 
     /** The names of the folders of the {@link #variants}. */
     public static List<String> namesOfVariants(Lab lab, KitFolder kit) {
-        return variants(lab, kit, new Subjects(kit)).stream().map(SubjectSources::name).toList();
+        return variants(lab, kit, new Subjects(kit)).stream()
+                .map(SubjectSources::name)
+                .toList();
     }
 
     private static List<SubjectSources> in(Lab lab, Path samples, Subjects subjects) {

@@ -22,6 +22,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.report.InstructorReport;
 import gossipkit.grading.mutation.report.LabAnalysis;
+import gossipkit.grading.mutation.report.MatrixJson;
 import gossipkit.grading.mutation.report.SchemaJson;
 import java.util.List;
 import java.util.Optional;

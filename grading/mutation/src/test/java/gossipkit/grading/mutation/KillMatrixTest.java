@@ -11,6 +11,8 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.mutation.MutantResult.Status;
+import gossipkit.grading.mutation.report.MatrixJson;
+import gossipkit.grading.mutation.report.MatrixText;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,9 @@ class KillMatrixTest {
                     Map.of(Swim.item("leave"), new Points(7), Swim.item("ping_ack"), Points.of(10)),
                     List.of("ping_ack.ping-is-answered-with-an-ack"),
                     List.of(),
-                    Optional.empty())), List.of(), Optional.empty());
+                    Optional.empty())),
+            List.of(),
+            Optional.empty());
 
     @Test
     void theTextHasThePointsInTheItemsColumns() {
@@ -53,8 +57,8 @@ class KillMatrixTest {
 
     @Test
     void aMutantOfTheBonusHasItsPointsInColumnsOfItsOwn() {
-        KillMatrix matrix =
-                new KillMatrix(1, 1, MATRIX.reference(), List.of(bonus(Swim.item("anti_entropy"))), List.of(), Optional.empty());
+        KillMatrix matrix = new KillMatrix(
+                1, 1, MATRIX.reference(), List.of(bonus(Swim.item("anti_entropy"))), List.of(), Optional.empty());
 
         assertThat(MatrixText.of(matrix, Paint.PLAIN))
                 .contains("     9    10    B1    B2    B3    B4\n")
@@ -67,7 +71,12 @@ class KillMatrixTest {
     @Test
     void mutantsWhoseFirstFailureNamesAnotherRuleAreCountedAndListed() {
         KillMatrix matrix = new KillMatrix(
-                1, 1, MATRIX.reference(), List.of(naming("P3"), naming("M1"), naming(null)), List.of(), Optional.empty());
+                1,
+                1,
+                MATRIX.reference(),
+                List.of(naming("P3"), naming("M1"), naming(null)),
+                List.of(),
+                Optional.empty());
 
         assertThat(MatrixText.of(matrix, Paint.PLAIN)).contains("""
                   first failure names the mutant's rule: 1 / 3 = 33.3 % (guarantees are not run)

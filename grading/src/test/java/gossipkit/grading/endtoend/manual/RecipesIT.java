@@ -1,9 +1,5 @@
 package gossipkit.grading.endtoend.manual;
 
-import gossipkit.mutants.FilePatch;
-import java.io.IOException;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.KitVersion;
@@ -13,10 +9,14 @@ import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.mutants.FilePatch;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
@@ -120,7 +120,8 @@ class RecipesIT {
                         assertThat(file.isPresent() ? Files.readString(file.get()) : screen)
                                 .as(link)
                                 .containsSubsequence(text.lines().toList());
-                    case String kind when kind.equals("diff") && Files.exists(file.orElseThrow()) -> edit(file.get(), text);
+                    case String kind
+                    when kind.equals("diff") && Files.exists(file.orElseThrow()) -> edit(file.get(), text);
                     default -> Files.writeString(file.orElseThrow(), text);
                 }
             }
@@ -130,7 +131,8 @@ class RecipesIT {
 
     private static void edit(Path file, String hunk) throws IOException {
         SortedMap<String, String> before = new TreeMap<>(Map.of("Edited.java", Files.readString(file)));
-        Files.writeString(file, FilePatch.applyAll("+++ Edited.java\n@@\n" + hunk, before).get("Edited.java"));
+        Files.writeString(
+                file, FilePatch.applyAll("+++ Edited.java\n@@\n" + hunk, before).get("Edited.java"));
     }
 
     private static Optional<String> fileNamedBefore(Node block) {

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.course;
 
-import java.util.stream.Stream;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
@@ -30,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
 /**
@@ -195,7 +195,8 @@ public final class CourseBuild {
         }
         SortedMap<String, String> files = new TreeMap<>();
         Stream.concat(CourseFolder.files(kit.referenceOf().apply(lab)).stream(), replacing.stream())
-                .forEach(file -> files.put(file.getFileName().toString(), TextFile.read(file).replace("\r\n", "\n")));
+                .forEach(file -> files.put(
+                        file.getFileName().toString(), TextFile.read(file).replace("\r\n", "\n")));
         index.setProperty(ActiveCourse.REFERENCE + lab, cachedFolderOf(files).toString());
     }
 

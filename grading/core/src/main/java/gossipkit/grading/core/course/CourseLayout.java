@@ -13,8 +13,8 @@ import javax.lang.model.SourceVersion;
 /** Validates a course folder. It refuses files that the kit would ignore, such as a misplaced hidden check. */
 public final class CourseLayout {
 
-    private static final List<String> TOP_LEVEL_NAMES =
-            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "reference", "mutants", "labs", CourseFolder.BASELINE);
+    private static final List<String> TOP_LEVEL_NAMES = List.of(
+            CourseFolder.SETTINGS, "checks", "visible-checks", "reference", "mutants", "labs", CourseFolder.BASELINE);
 
     /** Folder and package names that the kit uses itself, so no lab may have them. */
     public static final List<String> SHARED = List.of(

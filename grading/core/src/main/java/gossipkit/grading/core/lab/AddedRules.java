@@ -42,7 +42,10 @@ final class AddedRules {
         if (!id.matches("[A-Za-z][A-Za-z0-9]{0,9}")) {
             throw node.wrongKey("cannot be the id of a rule: write up to 10 letters and digits, such as X1");
         }
-        if (lab.parts().stream().flatMap(part -> part.rules().stream()).map(Rule::id).anyMatch(id::equalsIgnoreCase)) {
+        if (lab.parts().stream()
+                .flatMap(part -> part.rules().stream())
+                .map(Rule::id)
+                .anyMatch(id::equalsIgnoreCase)) {
             throw node.wrongKey("is a rule of " + lab + " already: choose another id, such as X1");
         }
     }

@@ -62,7 +62,7 @@ public record CourseTerms(
                 Optional.empty(),
                 Optional.empty(),
                 Marking.RULES,
- List.of());
+                List.of());
     }
 
     CourseTerms with(Collection<String> otherDropped, Marking otherMarking) {

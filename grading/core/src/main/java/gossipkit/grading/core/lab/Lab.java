@@ -187,7 +187,9 @@ public record Lab(
         Stream<Rule> statements =
                 statementIds().stream().filter(id -> !terms.dropsCheck(id)).flatMap(id -> statementAsRule(id).stream());
         Stream<Rule> ofBonus = bonus.stream().flatMap(part -> part.rules().stream());
-        return Stream.of(statements, addedRules().stream(), ofBonus).flatMap(Function.identity()).toList();
+        return Stream.of(statements, addedRules().stream(), ofBonus)
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /** For an error about a check that this lab lacks: says so if its marking may be the cause, and is empty otherwise. */
@@ -354,7 +356,8 @@ public record Lab(
 
     /** All rules: those of the exercise, of the bonus, and of the course. */
     public List<Rule> rules() {
-        return Stream.concat(parts().stream().flatMap(part -> part.rules().stream()), addedRules().stream()).toList();
+        return Stream.concat(parts().stream().flatMap(part -> part.rules().stream()), addedRules().stream())
+                .toList();
     }
 
     /** The rules that the course adds. A submission passes only if it keeps them. */

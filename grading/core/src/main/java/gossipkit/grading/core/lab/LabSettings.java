@@ -91,7 +91,7 @@ final class LabSettings {
                         find(keys, MAX_IF_NOT_PASSED).map(node -> node.number(0, TOTAL)),
                         find(keys, AUTOGRADER).map(LabSettings::autograderPoints),
                         marking,
- original.addedRules()),
+                        original.addedRules()),
                 original.java());
     }
 
@@ -224,6 +224,7 @@ final class LabSettings {
                 .forEach(item -> points.put(item, 0));
         terms.droppedChecks()
                 .forEach(id -> settings.withArrayProperty(DroppedChecks.KEY).add(id));
-        terms.addedRules().forEach(rule -> settings.withObjectProperty(AddedRules.KEY).put(rule.id(), rule.sentence()));
+        terms.addedRules()
+                .forEach(rule -> settings.withObjectProperty(AddedRules.KEY).put(rule.id(), rule.sentence()));
     }
 }

@@ -93,7 +93,8 @@ public final class Labs {
     }
 
     private static CourseSettings parse(Optional<String> text) {
-        return CourseSettings.read(settingsFile(), text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::defaults);
+        return CourseSettings.read(
+                settingsFile(), text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::defaults);
     }
 
     private static String settingsFile() {
@@ -120,7 +121,8 @@ public final class Labs {
         JavaRelease release = java().of(id);
         return READ.computeIfAbsent(id, name -> {
             Lab lab = LabCard.read(card(name), ProjectJar.onClassPath(name)).with(release);
-            return lab.withAddedRules(AddedRules.read(settingsFile(), ActiveCourse.settings().orElse(""), lab));
+            return lab.withAddedRules(
+                    AddedRules.read(settingsFile(), ActiveCourse.settings().orElse(""), lab));
         });
     }
 
@@ -186,7 +188,8 @@ public final class Labs {
     /** The names of the labs for which the course has settings, checks or a folder. None without a course. */
     public static List<String> namesOfCourse() {
         Stream<String> withFiles = ActiveCourse.folder().stream()
-                .flatMap(course -> Stream.of(course.labs(), course.checks(), course.visibleChecks(), course.references()))
+                .flatMap(course ->
+                        Stream.of(course.labs(), course.checks(), course.visibleChecks(), course.references()))
                 .flatMap(folder -> CourseFolder.labsIn(folder).stream());
         return Stream.concat(settings().labs().stream(), withFiles)
                 .filter(Labs::has)

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.result;
 
-import gossipkit.grading.core.lab.Rule;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import gossipkit.grading.core.base.FileSelection;
@@ -11,6 +10,7 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Marking;
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.lab.TaskPoints;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -286,7 +286,9 @@ public record GradeReport(
 
     /** Whether all guarantees and added rules hold, and it shows no symptom of a classic mistake. */
     public boolean works() {
-        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty() && unmetAddedRules().isEmpty();
+        return unmetGuarantees().isEmpty()
+                && classicMistakes().isEmpty()
+                && unmetAddedRules().isEmpty();
     }
 
     /** The rules of the course that a check has not earned. Code that is missing or throws does not keep a rule. */

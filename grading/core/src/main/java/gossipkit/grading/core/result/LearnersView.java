@@ -1,10 +1,10 @@
 package gossipkit.grading.core.result;
 
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -88,7 +88,8 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives. */
     public Path exercise(Lab lab) {
-        String usual = ActiveCourse.owns(lab.id()) && ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab);
+        String usual =
+                ActiveCourse.owns(lab.id()) && ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab);
         return rootOf(lab).resolve(project(lab).map(ProjectPlace::sources).orElse(usual));
     }
 
@@ -123,7 +124,11 @@ public record KitFolder(Path root) {
         if (!ActiveCourse.changesReference(lab.id())) {
             return solution(lab).resolve(name);
         }
-        Path ofCourse = ActiveCourse.folder().orElseThrow().references().resolve(lab.id()).resolve(name);
+        Path ofCourse = ActiveCourse.folder()
+                .orElseThrow()
+                .references()
+                .resolve(lab.id())
+                .resolve(name);
         return Files.exists(ofCourse) ? ofCourse : ownSolution(lab.id()).resolve(name);
     }
 

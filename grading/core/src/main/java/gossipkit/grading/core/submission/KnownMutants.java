@@ -1,8 +1,5 @@
 package gossipkit.grading.core.submission;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -13,10 +10,13 @@ import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The mutants of this kit. */
 public final class KnownMutants {
@@ -112,7 +112,8 @@ public final class KnownMutants {
         List<KnownMutant> all = list();
         return all.stream().filter(mutant -> mutant.id().equals(id)).findFirst().orElseThrow(() -> {
             if (module().list().stream().map(KnownMutant::id).anyMatch(id::equals)) {
-                return new UsageError("the mutant " + id + " is left out, because it does not fit your course's reference");
+                return new UsageError(
+                        "the mutant " + id + " is left out, because it does not fit your course's reference");
             }
             List<String> ids = all.stream().map(KnownMutant::id).toList();
             return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, ids));

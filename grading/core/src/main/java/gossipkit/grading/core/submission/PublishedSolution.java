@@ -1,6 +1,5 @@
 package gossipkit.grading.core.submission;
 
-import gossipkit.grading.core.base.SourceNormalizer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -18,7 +17,9 @@ public record PublishedSolution(KitFolder kit, Lab lab) {
 
     public SubjectSources sources() {
         return new SubjectSources(
-                KnownMutant.PREFIX + id(), lab, filesIn(kit.publishedSolution(lab).orElse(kit.solution(lab))));
+                KnownMutant.PREFIX + id(),
+                lab,
+                filesIn(kit.publishedSolution(lab).orElse(kit.solution(lab))));
     }
 
     /** Empty unless the course adds a rule, and has a reference with other code. It cites the first added rule. */
@@ -53,7 +54,8 @@ public record PublishedSolution(KitFolder kit, Lab lab) {
     private static SortedMap<String, String> filesIn(Path folder) {
         SortedMap<String, String> files = new TreeMap<>();
         CourseFolder.files(folder)
-                .forEach(file -> files.put(file.getFileName().toString(), TextFile.read(file).replace("\r\n", "\n")));
+                .forEach(file -> files.put(
+                        file.getFileName().toString(), TextFile.read(file).replace("\r\n", "\n")));
         return files;
     }
 }

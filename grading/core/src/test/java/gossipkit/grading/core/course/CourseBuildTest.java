@@ -44,7 +44,8 @@ class CourseBuildTest {
     }
 
     private List<Path> jars() {
-        CourseBuild.Kit kit = new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1", cache::resolve);
+        CourseBuild.Kit kit =
+                new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1", cache::resolve);
         return CourseBuild.jars(new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT);
     }
 

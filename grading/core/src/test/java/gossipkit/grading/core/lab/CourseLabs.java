@@ -7,7 +7,9 @@ public final class CourseLabs {
     /** @param keys the settings of that lab, in one line */
     public static Lab of(String lab, String keys) {
         String settings = "labs: {" + lab + ": {" + keys + "}}";
-        return CourseSettings.read("course.yaml", settings, Labs.namesOfKit(), Labs::whole)
-                .applyTo(Labs.whole(lab));
+        Lab defaults = Labs.defaults(lab);
+        Lab withRules = defaults.withAddedRules(AddedRules.read("course.yaml", settings, defaults));
+        return CourseSettings.read("course.yaml", settings, Labs.namesOfKit(), _ -> withRules)
+                .applyTo(withRules);
     }
 }

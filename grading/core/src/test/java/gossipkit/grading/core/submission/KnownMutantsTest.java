@@ -1,7 +1,5 @@
 package gossipkit.grading.core.submission;
 
-import gossipkit.grading.core.submission.MutantModule.Opened;
-import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -10,6 +8,8 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.MutantModule.Opened;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.authoring;
 
-import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -11,6 +10,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Marking;
 import gossipkit.grading.core.lab.Prerequisites;
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.lab.TaskPoints;
 import java.math.BigDecimal;
 import java.util.ArrayList;

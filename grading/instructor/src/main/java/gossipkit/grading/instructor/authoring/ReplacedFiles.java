@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.authoring;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;

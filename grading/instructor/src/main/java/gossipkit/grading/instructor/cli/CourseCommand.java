@@ -1,8 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.instructor.authoring.ReplacedFiles;
-import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
@@ -14,17 +11,20 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.FreeTests;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
+import gossipkit.grading.instructor.authoring.ReplacedFiles;
 import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.review.TestsOnlyReview;
 import gossipkit.grading.mutation.CourseMarking;
 import gossipkit.grading.mutation.MarkedMatrix;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.mutation.Score;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +75,9 @@ final class CourseCommand extends Subcommand {
             } else {
                 terminal.println("\n" + lab + ", fingerprint " + Fingerprint.of(lab));
                 lines.forEach(line -> terminal.println("  " + line));
-                new ReplacedFiles(course, equipment.kit()).changesByKit(lab.id()).forEach(terminal::println);
+                new ReplacedFiles(course, equipment.kit())
+                        .changesByKit(lab.id())
+                        .forEach(terminal::println);
                 showLeftOut(lab);
                 showCost(lab);
             }

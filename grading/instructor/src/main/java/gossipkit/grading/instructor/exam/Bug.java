@@ -1,8 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.mutation.Samples;
-import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -10,6 +9,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.mutation.Samples;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,8 @@ public record Bug(KnownMutant mutant, String source) {
     public static void requireCorrectCode(KitFolder kit, Lab lab) {
         if (Files.exists(kit.bugs(lab))
                 && !lab.addedRules().isEmpty()
-                && !Samples.namesOfVariants(lab, kit).contains(fileOf(kit, lab).get("variant").text())) {
+                && !Samples.namesOfVariants(lab, kit)
+                        .contains(fileOf(kit, lab).get("variant").text())) {
             throw new UsageError("the hunt of " + lab + " has no code in this course: its bugs are planted in "
                     + original(kit, lab) + ", which breaks a rule under addedRules. Hunt in another lab, or with a"
                     + " course that does not add these rules");

@@ -15,7 +15,6 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.PublishedSolution;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
-import java.util.List;
 import java.util.stream.Collectors;
 
 /** Stops a command if a rule that the course adds would not keep the published solution from passing. */
@@ -40,7 +39,8 @@ record AddedRuleGuard(KitFolder kit, CheckCatalogue checks) {
         if (lab.addedRules().isEmpty()) {
             return;
         }
-        try (LoadedSubject published = Ungradable.orFault(() -> loader.load(new PublishedSolution(kit, lab).sources().base()))) {
+        try (LoadedSubject published = Ungradable.orFault(
+                () -> loader.load(new PublishedSolution(kit, lab).sources().base()))) {
             for (Rule rule : lab.addedRules()) {
                 if (!breaks(published, rule, seed)) {
                     throw new UsageError("nothing was written, because the kit's own reference of " + lab
@@ -57,7 +57,7 @@ record AddedRuleGuard(KitFolder kit, CheckCatalogue checks) {
         subject.budget().renew();
         return new Suite(checks, SuiteSettings.outcomesOnly())
                 .run(subject, seed.value(), checks.of(rule), Progress.NONE).checks().stream()
-                .map(CheckReport::of)
-                .anyMatch(check -> check.broken().contains(rule));
+                        .map(CheckReport::of)
+                        .anyMatch(check -> check.broken().contains(rule));
     }
 }

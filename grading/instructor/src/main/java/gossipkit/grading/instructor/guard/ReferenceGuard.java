@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stops a command if the lab's reference fails a check with the given seed, or cannot be graded. The reference is
@@ -112,7 +113,8 @@ public final class ReferenceGuard {
         UnjudgedRuleFinder unjudged = new UnjudgedRuleFinder(lab);
         List<Loss> losses = check.losses(seed, () -> {
             try (ProgressLine progress = terminal.progress("checks of the reference")) {
-                List<Loss> found = unjudged.watch(() -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));
+                List<Loss> found = unjudged.watch(
+                        () -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));
                 if (found.isEmpty()) {
                     addedRules().requirePublishedSolutionToFail(loader, seed);
                 }
@@ -173,15 +175,18 @@ public final class ReferenceGuard {
     private String remedyForChangedLab(List<CheckInfo> failed) {
         String folder = "the course's folder reference/" + lab;
         if (!ActiveCourse.changesReference(lab.id())) {
-            return "Copy the files that the added rule changes from " + equipment.kit().solution(lab) + " into " + folder
-                    + ", and edit them there";
+            return "Copy the files that the added rule changes from "
+                    + equipment.kit().solution(lab) + " into " + folder + ", and edit them there";
         }
-        List<String> builtIn = failed.stream().filter(CheckInfo::isBuiltIn).map(CheckInfo::id).toList();
+        List<String> builtIn =
+                failed.stream().filter(CheckInfo::isBuiltIn).map(CheckInfo::id).toList();
         if (builtIn.isEmpty()) {
             return "Correct the files in " + folder + (failed.isEmpty() ? "" : ", or your check");
         }
-        return "Correct the files in " + folder + ". If an added rule contradicts the kit's checks, drop them in"
-                + " course.yaml: dropChecks: " + builtIn;
+        return "Correct the files in " + folder + ". If an added rule contradicts these checks of the kit, drop them in"
+                + " course.yaml with \"dropChecks: "
+                + Stream.concat(lab.terms().droppedChecks().stream(), builtIn.stream())
+                        .toList() + "\"";
     }
 
     private String remedy(List<Loss> losses) {

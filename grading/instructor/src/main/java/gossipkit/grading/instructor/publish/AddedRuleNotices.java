@@ -43,7 +43,8 @@ record AddedRuleNotices(String statement, String needed, String onlyHidden, Stri
         String text = page;
         for (Rule rule : lab.addedRules().reversed()) {
             for (Item task : tasksOf(CheckCatalogue.of(lab).of(rule))) {
-                Pattern heading = Pattern.compile("(?m)^#+ (?:Task|Tâche) " + task.task() + "\\h?: " + task.id() + " .*$");
+                Pattern heading =
+                        Pattern.compile("(?m)^#+ (?:Task|Tâche) " + task.task() + "\\h?: " + task.id() + " .*$");
                 text = CourseInstructions.addBelow(heading, text, stated(rule));
             }
         }

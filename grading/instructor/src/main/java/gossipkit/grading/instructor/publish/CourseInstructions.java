@@ -258,7 +258,7 @@ final class CourseInstructions {
             String hours,
             String to,
             MarkingNotice marking,
- AddedRuleNotices addedRules) {
+            AddedRuleNotices addedRules) {
 
         static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
                 + " [The instructions](README.md) have yours.";
@@ -294,7 +294,8 @@ final class CourseInstructions {
                 "This page is the whole lab.",
                 "Time (estimated): %s hours",
                 " to ",
-                MarkingNotice.ENGLISH, AddedRuleNotices.ENGLISH);
+                MarkingNotice.ENGLISH,
+                AddedRuleNotices.ENGLISH);
 
         static final Words FRENCH = new Words(
                 "Cours : **%s**",
@@ -322,6 +323,7 @@ final class CourseInstructions {
                 "Cette page est tout l'énoncé.",
                 "Durée (estimée) : %s heures",
                 " à ",
-                MarkingNotice.FRENCH, AddedRuleNotices.FRENCH);
+                MarkingNotice.FRENCH,
+                AddedRuleNotices.FRENCH);
     }
 }

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import java.util.stream.Stream;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides which files of a lab go into a handout, and which are secret. The default methods suit a lab whose sources
@@ -87,7 +87,8 @@ public interface HandoutForm {
 
     /** The folders with sources whose names and lines no handout may have. */
     default List<Path> secretSources(KitFolder kit) {
-        return Stream.concat(Stream.of(kit.solution(lab())), kit.publishedSolution(lab()).stream()).toList();
+        return Stream.concat(Stream.of(kit.solution(lab())), kit.publishedSolution(lab()).stream())
+                .toList();
     }
 
     /** Removes the paths that are not searched for the kit's secrets. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.cli.MoreCommands;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JarBytes;
@@ -15,6 +14,7 @@ import gossipkit.grading.instructor.autograder.MarkCommand;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.mutation.CourseLab;
 import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.Samples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -77,7 +77,8 @@ record MarkingFiles(KitFolder kit, Lab lab) {
         }
         for (KnownMutant mutant : mutants) {
             if (!mutant.isPublishedSolution()) {
-            entries.put("gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
+                entries.put(
+                        "gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
             }
         }
         return JarBytes.of(entries);

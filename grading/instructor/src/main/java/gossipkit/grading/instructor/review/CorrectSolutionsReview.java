@@ -31,7 +31,8 @@ final class CorrectSolutionsReview {
         this.subjects = subjects;
         this.lab = lab;
         // They were written for the kit's rules alone.
-        this.folders = lab.addedRules().isEmpty() ? Samples.folders(subjects.kit().correctSolutions(lab)) : List.of();
+        this.folders =
+                lab.addedRules().isEmpty() ? Samples.folders(subjects.kit().correctSolutions(lab)) : List.of();
     }
 
     boolean hasSolutions() {

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import java.nio.file.Path;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -23,6 +22,7 @@ import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package gossipkit.grading.mutation.report;
 
-import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 

@@ -30,7 +30,8 @@ public record Difference(String file, int firstLine, int lastLine, String replac
                 .filter(name -> !lines(reference.get(name)).equals(lines(mutant.getOrDefault(name, ""))))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("nothing differs"));
-        List<AbstractDelta<String>> deltas = DiffUtils.diff(lines(reference.get(file)), lines(mutant.getOrDefault(file, "")))
+        List<AbstractDelta<String>> deltas = DiffUtils.diff(
+                        lines(reference.get(file)), lines(mutant.getOrDefault(file, "")))
                 .getDeltas();
         return new Difference(
                 file,

@@ -9,7 +9,6 @@ import gossipkit.grading.core.output.Backups;
 import gossipkit.grading.core.output.EarlierOutput;
 import gossipkit.grading.core.output.RecordedFolder;
 import gossipkit.grading.importer.suggest.SuggestionResult;
-import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.report.platform.Annotations;
 import java.nio.file.Path;

@@ -7,7 +7,6 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.MatrixText;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.SuggestedTests;
 import gossipkit.grading.mutation.UnmutatedMethod;
@@ -81,7 +80,10 @@ public final class InstructorMarkdown {
                 + "| written mutants | " + report.matrix().scoreText() + " |\n"
                 + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
-                + report.matrix().misfitNote().map(note -> MarkdownText.escape(note) + "\n\n").orElse("")
+                + report.matrix()
+                        .misfitNote()
+                        .map(note -> MarkdownText.escape(note) + "\n\n")
+                        .orElse("")
                 + (report.pit().isComplete() || report.pit().variantsPending()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");

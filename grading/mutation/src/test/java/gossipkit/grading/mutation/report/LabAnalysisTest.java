@@ -13,7 +13,6 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.mutation.FailureRecord;
 import gossipkit.grading.mutation.KillMatrix;
-import gossipkit.grading.mutation.MatrixJson;
 import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.SmallReport;
 import gossipkit.tests.Check;

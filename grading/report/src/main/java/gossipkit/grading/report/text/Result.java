@@ -1,9 +1,9 @@
 package gossipkit.grading.report.text;
 
-import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.lab.TaskPoints;
 import gossipkit.grading.core.result.Advice;
 import gossipkit.grading.core.result.CheckReport;
@@ -215,15 +215,17 @@ public final class Result {
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
                                 + guarantees(report, check)))
-                .or(() -> addedRules(report).map(rules -> (report.hasEnoughPoints() ? "" : tooFew(report) + ", and ") + "not passing the checks of " + rules))
+                .or(() -> addedRules(report)
+                        .map(rules -> (report.hasEnoughPoints() ? "" : tooFew(report) + ", and ")
+                                + "not passing the checks of " + rules))
                 .or(() -> Optional.of(STARTER).filter(any -> failsAsStarter(report)));
     }
 
-    /** {@code the added rule X1 ("No key begins with sys.")}. A hidden check or a crash quotes no rule, so this does. */
+    /** {@code the added rule X1 (No key is empty)}. A hidden check or a crash quotes no rule, so this does. */
     private static Optional<String> addedRules(GradeReport report) {
         List<Rule> rules = rulesToName(report);
         String quoted = rules.stream()
-                .map(rule -> rule.id() + " (\"" + rule.sentence() + "\")")
+                .map(rule -> rule.id() + " (" + rule.sentence().replaceFirst("\\.$", "") + ")")
                 .collect(Collectors.joining(", "));
         return rules.isEmpty()
                 ? Optional.empty()
@@ -234,7 +236,8 @@ public final class Result {
     private static List<Rule> rulesToName(GradeReport report) {
         return report.unmetAddedRules().stream()
                 .filter(rule -> report.hasEnoughPoints()
-                        || report.score().tenths() > 0 && report.failuresOf(rule).stream().anyMatch(CheckReport::isViolated))
+                        || report.score().tenths() > 0
+                                && report.failuresOf(rule).stream().anyMatch(CheckReport::isViolated))
                 .toList();
     }
 

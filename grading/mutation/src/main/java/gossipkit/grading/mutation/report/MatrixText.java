@@ -1,7 +1,11 @@
-package gossipkit.grading.mutation;
+package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.mutation.CheckKills;
+import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MutantResult;
+import gossipkit.grading.mutation.Score;
 import gossipkit.grading.report.text.Paint;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

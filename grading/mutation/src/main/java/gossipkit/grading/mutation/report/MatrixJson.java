@@ -1,7 +1,10 @@
-package gossipkit.grading.mutation;
+package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.mutation.CheckKills;
+import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.report.text.JsonReport;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -1,6 +1,9 @@
-package gossipkit.grading.mutation;
+package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.mutation.ExplainedMutant;
+import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.report.text.Columns;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
