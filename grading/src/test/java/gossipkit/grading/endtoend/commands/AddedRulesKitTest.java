@@ -81,8 +81,11 @@ class AddedRulesKitTest {
         Files.delete(folder.resolve(VISIBLE));
         write("course/checks/sets/EmptyChecks.java", SOURCE_OF_CHECK.replace("tests.sets;", "tests.sets.hidden;"));
 
+        new Subjects().find("sets").files().forEach((name, text) -> handIn("idle", name, text));
+
         kit(0, "batch class --lab sets --jobs 1 --isolation none --no-mutants");
 
+        assertThat(folder.resolve("class-grades/reports/idle/report.txt")).content().contains("untouched starter");
         assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
                 .content()
                 .startsWith("passed: 100.0");
@@ -106,7 +109,7 @@ class AddedRulesKitTest {
                 .noneMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("BlankTexts"));
         assertThat(locally(1, "grade class/copier --isolation none")).contains(CHECK + "  FAILED", "rule X1");
         assertThat(locally(0, "grade class/ada --isolation none")).contains("passed: 100.0");
-        assertThat(locally(1, "grade")).contains("starter").doesNotContain("added rule");
+        assertThat(locally(1, "grade")).contains("Task 1 is next").doesNotContain("added rule");
     }
 
     @Test
