@@ -5,6 +5,9 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <h1><span class="quoted">${page.title()}</span></h1>
+@if(page.failure().isPresent())
+<p class="ended-early quoted" id="failure" role="alert">${page.failure().get()}</p>
+@endif
 @template.piece.course()
 @if(page.replay().isPresent())
 @template.piece.verdict(replay = page.replay().get())
@@ -19,6 +22,9 @@
 @template.simulate.side()
 @if(page.replay().isPresent())
 @template.piece.log(replay = page.replay().get())
+@endif
+@if(!page.falseAlarms().isEmpty())
+@template.simulate.alarms(alarms = page.falseAlarms())
 @endif
 @if(!page.figures().isEmpty())
 @template.simulate.figures(groups = page.figures())

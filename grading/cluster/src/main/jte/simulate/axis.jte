@@ -23,9 +23,9 @@
 <div class="tracks" id="tracks">
 <canvas id="marks" class="marks" aria-hidden="true"></canvas>
 <input type="range" id="time" min="0" value="0" step="1" aria-label="Time">
-<figure class="chart"><figcaption><span>${informed} <b id="right-now" class="number"></b></span></figcaption><canvas id="right" aria-hidden="true"></canvas></figure>
-<figure class="chart"><figcaption><span><span id="load-what">messages a round</span> <b id="sent-now" class="number"></b></span><span><i class="lost">■ lost</i> <b id="lost-now" class="number"></b></span></figcaption><canvas id="load" aria-hidden="true"></canvas></figure>
-<figure class="chart" id="curves"><figcaption></figcaption><canvas id="curve" aria-hidden="true"></canvas></figure>
+<figure class="chart"><figcaption><span>${informed} <b id="right-now" class="number"></b></span></figcaption><div class="plot"><p class="y-axis number"><span id="right-most"></span><span>0</span></p><canvas id="right" aria-hidden="true"></canvas></div></figure>
+<figure class="chart"><figcaption><span><span id="load-what">messages a round</span> <b id="sent-now" class="number"></b></span><span><i class="lost">■ lost</i> <b id="lost-now" class="number"></b></span></figcaption><div class="plot"><p class="y-axis number"><span id="load-most"></span><span>0</span></p><canvas id="load" aria-hidden="true"></canvas></div></figure>
+<figure class="chart" id="curves"><figcaption></figcaption><div class="plot"><p class="y-axis number"><span id="curve-most"></span><span>0</span></p><canvas id="curve" aria-hidden="true"></canvas></div></figure>
 <div class="cursor" id="cursor" aria-hidden="true"></div>
 </div>
 </section>

@@ -17,5 +17,5 @@
 </table>
 @endfor
 </div>
-<p class="soft">"not yet" means that the run ended first. The wait for all to agree or know also ends at the next crash, leave, restart or heal.</p>
+<p class="soft">"not yet" means that the run ended first, and "skipped" that a crash reached a later stage without this one. The wait for all to agree or know also ends at the next crash, leave, restart or heal.</p>
 </section>

@@ -202,7 +202,7 @@ class SimulateCommandTest {
         assertThat(json.get("rows").findValuesAsString("value")).containsExactly("1", "5");
         assertThat(json.get("rows").findValuesAsString("completeRuns")).containsExactly("2", "2");
         assertThat(kit(Arrays.copyOf(compare, compare.length - 1))).isZero();
-        assertThat(out.toString()).startsWith("fanout ").contains("The median of 2 seeds");
+        assertThat(out.toString()).containsPattern("^ +fanout 1 +fanout 5\n").contains("The median of 2 seeds");
     }
 
     @Test
@@ -212,7 +212,7 @@ class SimulateCommandTest {
             "simulate", "solution:rumour", "--isolation", "process", "--compare", "nodes=2,3", "--seeds", "3"
         };
         assertThat(kit(compare)).isZero();
-        assertThat(out.toString()).contains("all on 3 of 3");
+        assertThat(out.toString()).containsPattern("know it in the end +100.0 % +100.0 %");
     }
 
     @Test
@@ -220,7 +220,7 @@ class SimulateCommandTest {
         assertThat(kit("simulate", "exercise", "--compare", "nodes=5,6", "--seeds", "1"))
                 .isOne();
         assertThat(err.toString())
-                .startsWith("kit: nodes=5, seed 1: the run ended early, after 0 ms: ")
+                .startsWith("kit: exercise, nodes=5, seed 1: the run ended early, at 0.000 s: ")
                 .contains("TODO")
                 .hasLineCount(1);
     }
@@ -247,8 +247,11 @@ class SimulateCommandTest {
         assertMisuse("kit: --crash: there is no node51 in 'node51'", "--crash", "node51@3s");
         assertMisuse("kit: choose either --json or --csv", "--json", "--csv");
         assertMisuse("kit: choose either --compare or --claims", "--compare", "loss=1%", "--claims");
+        assertMisuse("kit: solution is named twice", "solution", "solution");
+        assertMisuse("kit: only subjects of one lab can be compared", "solution:rumour", "solution:swim");
+        assertMisuse("kit: choose either several subjects or --csv", "solution:swim", "swim", "--csv");
         assertMisuse("kit: --write goes with --claims", "--write");
-        assertMisuse("kit: --seeds goes with --compare or --claims", "--seeds", "3");
+        assertMisuse("kit: --seeds goes with --compare, several subjects, or --claims", "--seeds", "3");
         assertMisuse("kit: --seeds must be at least 1: 0", "--compare", "loss=1%", "--seeds", "0");
         assertMisuse(
                 "kit: --compare: name an option that can be given once, and its values, such as", "--compare", "loss");

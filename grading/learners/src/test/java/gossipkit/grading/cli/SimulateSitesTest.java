@@ -41,7 +41,7 @@ class SimulateSitesTest {
         assertThat(simulate("solution --sites north=4,south=3 --for 10s --seeds 1 --compare")
                         .ending(0))
                 .doesNotContain("deprecated")
-                .containsPattern("\ntopology +flat +pools\nbytes between sites ")
+                .containsPattern("(?s)^ +topology flat +topology pools\n.*\nbytes between sites ")
                 .contains("if a member of north crashes (node4)", "if a bridge of north crashes (node1)")
                 .containsPattern("\\(node1, node2\\)\n.*\n  running members believed dead at the end +0 +2\n");
     }
@@ -58,7 +58,7 @@ class SimulateSitesTest {
         String rumour = "solution:rumour --sites a,b --nodes 6 --for 5s";
 
         assertThat(simulate(rumour + " --seeds 1 --compare wan-loss=0%,100%").ending(0))
-                .containsPattern("\n100% .* 50.0 %, all on 0 of 1\n")
+                .containsPattern("\nknow it in the end .* 50.0 %\n")
                 .contains("bytes between sites")
                 .doesNotContain("suspicions");
         assertThat(simulate(rumour + " --topology pools").ending(2)).contains("only the lab swim");

@@ -85,13 +85,15 @@ class AddedRulesKitTest {
 
         kit(0, "batch class --lab sets --jobs 1 --isolation none --no-mutants");
 
-        assertThat(folder.resolve("class-grades/reports/idle/report.txt")).content().contains("untouched starter");
+        assertThat(folder.resolve("class-grades/reports/idle/report.txt"))
+                .content()
+                .contains("untouched starter");
         assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
                 .content()
                 .startsWith("passed: 100.0");
         assertThat(folder.resolve("class-grades/reports/copier/report.txt"))
                 .content()
-                .startsWith("not passed: 100.0")
+                .contains("not passed: 100.0")
                 .contains("the added rule X1 (" + RULE + ")", "mark of the code: 69.0")
                 .doesNotContain(CHECK);
     }

@@ -95,13 +95,14 @@ class CrashesPageTest {
 
         open("split", "#t=12&member=node1");
         assertThat(text("#view")).contains("SUSPECT 1 node6", "wrong 0");
-        assertThat(text("#crashes")).contains("node6 12.0 s 12.0 s");
+        assertThat(text("#crashes")).contains("node6 12.0 s +0.0 s");
     }
 
     @Test
     void eachStageOfACrashLeadsToTheMomentAtWhichItIsReached() {
         open("crashes", "");
-        assertThat(text("#crashes tbody")).matches("(node[247] 10.0 s( \\d+\\.\\d s){3} ){3}node5 44.0 s( not yet){3}");
+        assertThat(text("#crashes tbody"))
+                .matches("(node[247] 10.0 s( \\+\\d+\\.\\d s){3} ){3}node5 44.0 s( not yet){3}");
         List<WebElement> stages = browser.all("#crashes tbody tr:nth-child(3) button");
 
         jump(stages.get(1));

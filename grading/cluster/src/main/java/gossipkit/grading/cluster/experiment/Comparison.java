@@ -12,22 +12,28 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * One scenario, with several values of one key.
+ * The scenarios that each subject of a comparison plays: one, or one for each value of an option.
  *
- * @param key as it is written
- * @param byValue the scenario with each value, in the order in which they were given
- * @param drills for each value, the crashes to try besides; only a comparison of topologies has any
+ * @param key the option, as it is written
+ * @param settings in the order in which the values were given
  */
-public record Comparison(String key, Map<String, Scenario> byValue, Map<String, List<CrashDrill>> drills) {
+public record Comparison(Optional<String> key, List<Setting> settings) {
+
+    /** @param drills the crashes to try besides; only a comparison of topologies has any */
+    record Setting(Optional<String> value, Scenario scenario, List<CrashDrill> drills) {}
+
+    /** The one scenario of a comparison of subjects. */
+    public static Comparison of(SimulatedLab<?> lab, List<Said> said) {
+        return new Comparison(
+                Optional.empty(), List.of(new Setting(Optional.empty(), Scenario.of(lab, said), List.of())));
+    }
 
     /** What {@code --compare} without a value means in a scenario with sites. */
     public static final String TOPOLOGIES =
@@ -54,78 +60,84 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
             throw new UsageError(OPTION + ": sites cannot be compared. To compare sizes, use --sites east,west "
                     + OPTION + " nodes=10,40");
         }
-        Map<String, Scenario> byValue = new LinkedHashMap<>();
-        Map<String, List<CrashDrill>> drills = new HashMap<>();
-        for (String value : parts[1].split(",", -1)) {
+        List<Setting> settings = new ArrayList<>();
+        for (String value : new LinkedHashSet<>(List.of(parts[1].split(",", -1)))) {
             Said one = new Said(key, value, OPTION + ": " + key.word());
             List<Said> all = Stream.concat(said.stream(), Stream.of(one)).toList();
             Scenario scenario = Scenario.of(lab, all);
-            byValue.put(value, scenario);
             boolean drilled = key == SiteScenarioKeys.TOPOLOGY && lab instanceof SwimSimulation;
-            drills.put(
-                    value, drilled ? CrashDrill.all(lab, all, scenario.sites().orElseThrow()) : List.of());
+            List<CrashDrill> drills =
+                    drilled ? CrashDrill.all(lab, all, scenario.sites().orElseThrow()) : List.of();
+            settings.add(new Setting(Optional.of(value), scenario, drills));
         }
-        return new Comparison(key.word(), byValue, drills);
+        return new Comparison(Optional.of(key.word()), settings);
     }
 
-    /** How many runs it takes with so many seeds. */
+    /** How many runs one subject takes with so many seeds. */
     public int runs(int seeds) {
-        return drills.values().stream().mapToInt(some -> 1 + some.size()).sum() * seeds;
+        return settings.stream()
+                        .mapToInt(setting -> 1 + setting.drills().size())
+                        .sum()
+                * seeds;
+    }
+
+    /** The size of the largest cluster. */
+    public int membersMax() {
+        return settings.stream()
+                .mapToInt(setting -> setting.scenario().settings().members())
+                .max()
+                .orElseThrow();
     }
 
     /**
-     * Runs them all.
+     * Runs one subject with each setting.
      *
-     * @param subjects make the members
+     * @param subject as the user has named it
+     * @param members the subject, and then that of another lab if it runs over one
      * @param seeds how many runs there are of each; the first has the seed of the scenario, the next one the next
-     * @param done hears after each run how many are over
+     * @param play runs the scenario itself, and may record it
+     * @param runEnded hears of each run, also of a drill
      * @throws gossipkit.grading.cluster.simulation.EndedEarly if a member fails one of them
      */
-    public List<ComparedRow> rows(List<LoadedSubject> subjects, int seeds, IntConsumer done) {
-        int membersMax = byValue.values().stream()
-                .mapToInt(scenario -> scenario.settings().members())
-                .max()
-                .orElseThrow();
-        Series series = new Series(subjects, membersMax, seeds, done);
-        List<ComparedRow> rows = new ArrayList<>();
-        byValue.forEach((value, scenario) -> {
-            String which = key + "=" + value;
-            List<ClusterRun> runs = series.run(which, scenario, runner -> runner.run(now -> {}));
-            List<SiteFigure> figures = new ArrayList<>();
-            for (CrashDrill drill : drills.get(value)) {
+    public List<Candidate> run(
+            String subject,
+            List<LoadedSubject> members,
+            int seeds,
+            Function<ClusterRunner<?>, ClusterRun> play,
+            Runnable runEnded) {
+        Series series = new Series(members, ClusterRunner.guard(membersMax()), seeds, runEnded);
+        List<Candidate> candidates = new ArrayList<>();
+        for (Setting setting : settings) {
+            String which = subject
+                    + setting.value()
+                            .map(value -> ", " + key.orElseThrow() + "=" + value)
+                            .orElse("");
+            List<ClusterRun> runs = series.run(which, setting.scenario(), runner -> {
+                runner.countCurves();
+                return play.apply(runner);
+            });
+            List<ComparedFigure> ofDrills = new ArrayList<>();
+            for (CrashDrill drill : setting.drills()) {
                 List<ClusterRun> crashes = series.run(
                         which + ", " + drill.title(),
                         drill.scenario(),
                         runner -> runner.runUntilAllKnowAfter(CrashDrill.CRASH_AT));
-                figures.addAll(SiteFigure.of(drill, crashes));
+                ofDrills.addAll(SiteFigures.of(drill, crashes));
             }
-            rows.add(ComparedRow.of(value, runs, figures));
-        });
-        return rows;
+            candidates.add(new Candidate(subject, setting.value(), runs, ofDrills));
+        }
+        return candidates;
     }
 
-    /** Runs scenarios on all seeds, and counts the runs. */
-    public static final class Series {
+    /** Runs scenarios on all seeds. */
+    private record Series(List<LoadedSubject> members, MemberGuard guard, int seeds, Runnable runEnded) {
 
-        private final List<LoadedSubject> subjects;
-        private final MemberGuard guard;
-        private final int seeds;
-        private final IntConsumer done;
-        private int count;
-
-        public Series(List<LoadedSubject> subjects, int membersMax, int seeds, IntConsumer done) {
-            this.subjects = subjects;
-            this.guard = ClusterRunner.guard(membersMax);
-            this.seeds = seeds;
-            this.done = done;
-        }
-
-        public List<ClusterRun> run(String which, Scenario scenario, Function<ClusterRunner<?>, ClusterRun> how) {
+        List<ClusterRun> run(String which, Scenario scenario, Function<ClusterRunner<?>, ClusterRun> how) {
             List<ClusterRun> runs = new ArrayList<>();
             for (long seed = scenario.settings().seed(); runs.size() < seeds; seed++) {
-                runs.add(how.apply(ClusterRunner.of(subjects, scenario.withSeed(seed), guard))
+                runs.add(how.apply(ClusterRunner.of(members, scenario.withSeed(seed), guard))
                         .complete(which));
-                done.accept(++count);
+                runEnded.run();
             }
             return runs;
         }

@@ -3,14 +3,16 @@ package gossipkit.grading.cluster.metrics;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * How a crash was noticed. Times are virtual milliseconds since the start of the run; what did not happen before the
- * member started again, or the run ended, is empty.
+ * member started again, or the run ended, is empty. A belief that was taken back does not count, and one that began
+ * before the crash counts from the crash on.
  *
  * @param member its name
  * @param crashedAt when it crashed
- * @param suspectedAt when the first member suspected it
+ * @param suspectedAt when the suspicion began that led to its death
  * @param declaredAt when the first member declared it dead
  * @param knownAt when all that are up held it dead, or no longer knew it
  * @param restartedAt when it started again
@@ -22,6 +24,42 @@ public record Detection(
         OptionalLong declaredAt,
         OptionalLong knownAt,
         OptionalLong restartedAt) {
+
+    /** The stages of a detection, in their order. */
+    public enum Stage {
+        SUSPECTED("first suspected", Detection::suspectedAt),
+        DECLARED("first declared dead", Detection::declaredAt),
+        KNOWN("known dead to all", Detection::knownAt);
+
+        private final String title;
+        private final Function<Detection, OptionalLong> time;
+
+        Stage(String title, Function<Detection, OptionalLong> time) {
+            this.title = title;
+            this.time = time;
+        }
+
+        public String title() {
+            return title;
+        }
+
+        public OptionalLong of(Detection crash) {
+            return time.apply(crash);
+        }
+    }
+
+    /** Whether the crash reached a later stage without that one. */
+    public boolean skips(Stage stage) {
+        return stage.of(this).isEmpty()
+                && Stream.of(Stage.values())
+                        .skip(stage.ordinal())
+                        .anyMatch(later -> later.of(this).isPresent());
+    }
+
+    /** Those of the crashes that did not skip that stage. */
+    public static List<Detection> through(Stage stage, List<Detection> crashes) {
+        return crashes.stream().filter(crash -> !crash.skips(stage)).toList();
+    }
 
     /** Those of the crashes that count: whoever starts again at once was not there to be found missing. */
     public static List<Detection> lasting(List<Detection> crashes) {

@@ -5,33 +5,57 @@ import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.ProcessState;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 
 /** How the crashes of a run are noticed. */
 final class Detections implements ClusterState.Follower {
 
-    private enum Stage {
-        SUSPECTED,
-        DECLARED,
-        KNOWN,
-        RESTARTED
-    }
+    /** A crash, and since when each observer has doubted the member without taking that back. */
+    private static final class Crash {
+        private final int member;
+        private final long atMillis;
+        private final Map<Integer, Long> suspecting = new HashMap<>();
+        private final Map<Integer, Long> burying = new HashMap<>();
+        private OptionalLong knownAt = OptionalLong.empty();
+        private OptionalLong restartedAt = OptionalLong.empty();
 
-    private record Crash(String member, long atMillis, Map<Stage, Long> reached) {
-
-        Detection detection() {
-            return new Detection(
-                    member, atMillis, at(Stage.SUSPECTED), at(Stage.DECLARED), at(Stage.KNOWN), at(Stage.RESTARTED));
+        Crash(int member, long atMillis) {
+            this.member = member;
+            this.atMillis = atMillis;
         }
 
-        private OptionalLong at(Stage stage) {
-            return reached.containsKey(stage) ? OptionalLong.of(reached.get(stage)) : OptionalLong.empty();
+        void notice(int who, Belief belief, long nowMillis) {
+            switch (belief) {
+                case SUSPECT -> {
+                    suspecting.putIfAbsent(who, nowMillis);
+                    burying.remove(who);
+                }
+                case DEAD -> burying.putIfAbsent(who, nowMillis);
+                case ALIVE, NOTHING, LEFT -> forget(who);
+            }
+        }
+
+        void forget(int who) {
+            suspecting.remove(who);
+            burying.remove(who);
+        }
+
+        Detection detection() {
+            OptionalLong declaredAt = times(burying).min();
+            OptionalLong suspectedAt = times(suspecting)
+                    .filter(since -> since <= declaredAt.orElse(Long.MAX_VALUE))
+                    .min();
+            return new Detection(Nodes.name(member + 1), atMillis, suspectedAt, declaredAt, knownAt, restartedAt);
+        }
+
+        private static LongStream times(Map<Integer, Long> byObserver) {
+            return byObserver.values().stream().mapToLong(Long::longValue);
         }
     }
 
@@ -54,47 +78,46 @@ final class Detections implements ClusterState.Follower {
 
     @Override
     public void process(long atMillis, int member, ProcessState now) {
+        if (!now.takesPart()) {
+            // Its doubts can no longer lead to a death, nor be taken back.
+            open.values().forEach(crash -> crash.forget(member));
+        }
         if (now == ProcessState.CRASHED) {
-            open.put(member, new Crash(Nodes.name(member + 1), atMillis, new EnumMap<>(Stage.class)));
-            all.add(open.get(member));
-            // What was a false alarm until now is right from the crash on.
-            state.members()
-                    .filter(who -> state.process(who).takesPart() && observes.test(who, member))
-                    .forEach(who -> notice(member, state.belief(who, member), atMillis));
-        } else if (now == ProcessState.RUNNING) {
-            reach(member, Stage.RESTARTED, atMillis);
-            open.remove(member);
+            begin(new Crash(member, atMillis));
+        } else if (now == ProcessState.RUNNING && open.containsKey(member)) {
+            open.remove(member).restartedAt = OptionalLong.of(atMillis);
         }
         // Whoever was not aware of a crash may be gone.
         List.copyOf(open.keySet()).forEach(crashed -> look(crashed, atMillis));
     }
 
+    /** What was a false alarm until now is right from the crash on. */
+    private void begin(Crash crash) {
+        open.put(crash.member, crash);
+        all.add(crash);
+        state.members()
+                .filter(who -> state.process(who).takesPart() && observes.test(who, crash.member))
+                .forEach(who -> crash.notice(who, state.belief(who, crash.member), crash.atMillis));
+    }
+
     @Override
     public void belief(long atMillis, int who, int about, Belief now) {
-        if (observes.test(who, about)) {
-            notice(about, now, atMillis);
+        if (open.containsKey(about) && state.process(who).takesPart() && observes.test(who, about)) {
+            open.get(about).notice(who, now, atMillis);
             look(about, atMillis);
         }
     }
 
-    private void notice(int member, Belief belief, long atMillis) {
-        if (belief == Belief.SUSPECT) {
-            reach(member, Stage.SUSPECTED, atMillis);
-        } else if (belief == Belief.DEAD) {
-            reach(member, Stage.DECLARED, atMillis);
+    /** A suspicion that is no belief of the process, such as one in a slow pool. */
+    void suspect(long atMillis, int who, int about) {
+        if (open.containsKey(about)) {
+            open.get(about).suspecting.putIfAbsent(who, atMillis);
         }
     }
 
     private void look(int member, long nowMillis) {
-        if (open.containsKey(member) && allAreRight.test(member)) {
-            reach(member, Stage.KNOWN, nowMillis);
-            open.remove(member);
-        }
-    }
-
-    private void reach(int member, Stage stage, long atMillis) {
-        if (open.containsKey(member)) {
-            open.get(member).reached().putIfAbsent(stage, atMillis);
+        if (allAreRight.test(member)) {
+            open.remove(member).knownAt = OptionalLong.of(nowMillis);
         }
     }
 

@@ -1,6 +1,10 @@
 package gossipkit.grading.cluster.metrics;
 
 import gossipkit.swim.MemberState;
+import gossipkit.tests.protocol.Nodes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Members that ran, and were suspected or declared dead. Raised by one's own probe or timer, or adopted from another;
@@ -8,18 +12,35 @@ import gossipkit.swim.MemberState;
  */
 public final class FalseAlarms {
 
-    private final long[] raised = new long[MemberState.values().length];
+    /** A member has begun to suspect a running one, or declared it dead, by its own probe or timer. */
+    public record Raised(long atMillis, String who, String about, MemberState state) {
+
+        public String text() {
+            return who + (state == MemberState.SUSPECT ? " suspects " + about : " declares " + about + " dead");
+        }
+    }
+
+    private final List<Raised> raised = new ArrayList<>();
     private final long[] raisedWhileSplit = new long[MemberState.values().length];
     private final long[] adopted = new long[MemberState.values().length];
 
-    void add(MemberState state, boolean told, boolean split) {
-        (told ? adopted : raised)[state.ordinal()]++;
-        raisedWhileSplit[state.ordinal()] += split && !told ? 1 : 0;
+    void add(long atMillis, FailureAlarm alarm, boolean split) {
+        if (alarm.adopted()) {
+            adopted[alarm.state().ordinal()]++;
+        } else {
+            raised.add(new Raised(atMillis, Nodes.name(alarm.who() + 1), Nodes.name(alarm.about() + 1), alarm.state()));
+            raisedWhileSplit[alarm.state().ordinal()] += split ? 1 : 0;
+        }
+    }
+
+    /** In the order of time. */
+    public List<Raised> raised() {
+        return Collections.unmodifiableList(raised);
     }
 
     /** How often a member came to that by itself. */
     public long raised(MemberState state) {
-        return raised[state.ordinal()];
+        return raised.stream().filter(alarm -> alarm.state() == state).count();
     }
 
     /** How many of those came while the network was split. */

@@ -90,6 +90,11 @@ public final class RunCount implements Consumer<TraceEvent> {
         return sites.isPresent() && sites.get().areApart(Nodes.number(one), Nodes.number(other));
     }
 
+    /** Whether the members watch each other, as in SWIM. */
+    public boolean followsBeliefs() {
+        return swim.isPresent();
+    }
+
     /** Whether all that are up know the last news. */
     public boolean allKnow() {
         return spread.millisTo(100).isPresent();

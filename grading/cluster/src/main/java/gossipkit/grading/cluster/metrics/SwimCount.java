@@ -14,22 +14,26 @@ final class SwimCount {
 
     private final ClusterState state;
     private final Detections detections;
+    private final NewsKnowledge news;
     private final FalseAlarms falseAlarms = new FalseAlarms();
 
     SwimCount(ClusterState state) {
         this.state = state;
         detections = new Detections(state, (who, about) -> true, member -> state.wrongAbout(member) == 0);
         state.follow(detections);
+        news = new NewsKnowledge(state);
+        state.follow(news);
     }
 
     /** @param split whether the network is split now */
     void see(TraceEvent event, boolean split) {
         FailureAlarm.of(event, state).ifPresent(alarm -> {
             if (alarm.isFalse()) {
-                falseAlarms.add(alarm.state(), alarm.adopted(), split);
-            } else if (alarm.state() == MemberState.SUSPECT) {
+                falseAlarms.add(event.atMillis(), alarm, split);
+            } else if (alarm.state() == MemberState.SUSPECT
+                    && state.process(alarm.who()).takesPart()) {
                 // A suspicion in the slow pool is no belief of the process, but it is the crash being noticed.
-                detections.belief(event.atMillis(), alarm.who(), alarm.about(), Belief.SUSPECT);
+                detections.suspect(event.atMillis(), alarm.who(), alarm.about());
             }
         });
     }
@@ -48,6 +52,6 @@ final class SwimCount {
     }
 
     SwimCounts end() {
-        return new SwimCounts(detections.all(), state.hops().sum(), falseAlarms);
+        return new SwimCounts(detections.all(), state.hops().sum(), falseAlarms, news.membersThatKnowAll());
     }
 }

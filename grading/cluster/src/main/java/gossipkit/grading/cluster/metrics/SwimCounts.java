@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param detections of each crash
  * @param hops over how many members news came
+ * @param informed how many running members know of each join, crash and leave at the end
  */
-public record SwimCounts(List<Detection> detections, Hops.Sum hops, FalseAlarms falseAlarms) {
+public record SwimCounts(List<Detection> detections, Hops.Sum hops, FalseAlarms falseAlarms, int informed) {
 
     /** Copies the list. */
     public SwimCounts {

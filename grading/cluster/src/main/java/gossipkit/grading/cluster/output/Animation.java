@@ -70,7 +70,7 @@ public record Animation(
                         .toList(),
                 periodMillis,
                 Math.max(endMillis, recording.lastMillis()),
-                recording.lab().picture(),
+                recording.picture(),
                 recording.looks(),
                 recording.links(),
                 recording.lab().tallies(),

@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.output;
 
 import gossipkit.grading.cluster.metrics.Detection;
+import gossipkit.grading.cluster.metrics.FalseAlarms;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
@@ -19,14 +20,17 @@ import java.util.stream.Stream;
  * @param title what it is a run of
  * @param notes what else there is to know of it, a line each
  * @param animation what the scripts play
- * @param crashes how each crash was noticed; only a run of {@code simulate} has these, and figures
+ * @param failure why a run of {@code simulate} ended early
+ * @param crashes how each crash was noticed; only a run of {@code simulate} has these, false alarms and figures
  * @param replay the check whose run it is, if it is a check's
  */
 public record AnimationPage(
         String title,
         List<String> notes,
         Animation animation,
+        Optional<String> failure,
         List<Detection> crashes,
+        List<FalseAlarms.Raised> falseAlarms,
         List<StatisticGroup> figures,
         Optional<ReplayPage> replay) {
 
@@ -71,14 +75,20 @@ public record AnimationPage(
                         SimulationText.title(run),
                         SimulationText.notes(run),
                         animation,
+                        run.failureText(),
                         run.counts().detections(),
+                        run.counts()
+                                .swim()
+                                .map(swim -> swim.falseAlarms().raised())
+                                .orElse(List.of()),
                         Statistics.groups(run),
                         Optional.empty())
                 .html();
     }
 
     static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
-        return new AnimationPage(title, notes, animation, List.of(), List.of(), replay).html();
+        return new AnimationPage(title, notes, animation, Optional.empty(), List.of(), List.of(), List.of(), replay)
+                .html();
     }
 
     private String html() {
@@ -103,9 +113,10 @@ public record AnimationPage(
         return replay.map(check -> check.addTo(page)).orElse(page);
     }
 
-    /** Whether it is the run of a check that failed. */
+    /** Whether a member or a check has failed the run. */
     public boolean hasFailed() {
-        return replay.filter(run -> !run.check().passed()).isPresent();
+        return failure.isPresent()
+                || replay.filter(run -> !run.check().passed()).isPresent();
     }
 
     private static String[] scripts(boolean withSites) {

@@ -1,8 +1,12 @@
 package gossipkit.grading.cluster.output;
 
 import gossipkit.grading.cluster.metrics.Detection;
+import gossipkit.grading.cluster.metrics.Detection.Stage;
 import gossipkit.grading.cluster.metrics.Round;
 import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.grading.cluster.simulation.Key;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.report.text.Columns;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.sim.SimulationSettings;
@@ -11,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A run as text: a line a round, then what it came to. */
 public final class SimulationText {
@@ -44,17 +50,29 @@ public final class SimulationText {
         return text.text.toString();
     }
 
-    /** What it is a run of, how large and how long, and with which seed. */
+    /** What it is a run of, how large and how long, with which seed, and with which other settings than the defaults. */
     public static String title(ClusterRun run) {
-        SimulationSettings settings = run.scenario().settings();
-        return String.format(
-                Locale.ROOT,
-                "%s: %,d member%s, %s, seed %d",
-                run.subject(),
-                settings.members(),
-                settings.members() == 1 ? "" : "s",
-                seconds(run.scenario().length().toMillis()),
-                settings.seed());
+        Scenario scenario = run.scenario();
+        String length = seconds(scenario.length().toMillis());
+        return run.subject() + ": " + size(scenario) + ", "
+                + (run.failure().isPresent() ? seconds(run.endMillis()) + " of " : "") + length
+                + ", seed " + scenario.settings().seed()
+                + changes(scenario).map(", "::concat).collect(Collectors.joining());
+    }
+
+    /** {@code 12 members}. */
+    public static String size(Scenario scenario) {
+        int members = scenario.settings().members();
+        return String.format(Locale.ROOT, "%,d member%s", members, members == 1 ? "" : "s");
+    }
+
+    /** Such as {@code loss 10%}. A title states the size, the length and the seed anyway. */
+    public static Stream<String> changes(Scenario scenario) {
+        List<Key> stated = List.of(ScenarioKey.NODES, ScenarioKey.FOR, ScenarioKey.SEED);
+        return scenario.changes().stream()
+                .filter(said -> !stated.contains(said.key()))
+                .map(said -> said.key().word() + " " + said.value().strip())
+                .distinct();
     }
 
     /** The settings and the outcome of the run, a line each, as a page shows them. */
@@ -114,16 +132,16 @@ public final class SimulationText {
         if (crashes.isEmpty()) {
             return;
         }
-        line(paint.weak(" crash            at   suspected   declared dead   known to all"));
+        String columns = " %-9s  %7s  %15s  %19s  %17s";
+        line(paint.weak(columns.formatted(
+                "member", "crashed", Stage.SUSPECTED.title(), Stage.DECLARED.title(), Stage.KNOWN.title())));
         for (Detection crash : crashes.subList(0, Math.min(CRASHES_SHOWN, crashes.size()))) {
-            line(String.format(
-                    Locale.ROOT,
-                    " %-9s  %7s  %10s  %14s  %13s",
+            line(columns.formatted(
                     crash.member(),
                     seconds(crash.crashedAt()),
-                    after(crash, crash.suspectedAt()),
-                    after(crash, crash.declaredAt()),
-                    after(crash, crash.knownAt())));
+                    after(crash, Stage.SUSPECTED),
+                    after(crash, Stage.DECLARED),
+                    after(crash, Stage.KNOWN)));
         }
         if (crashes.size() > CRASHES_SHOWN) {
             line(" and " + (crashes.size() - CRASHES_SHOWN) + " more (see --json)");
@@ -132,15 +150,15 @@ public final class SimulationText {
     }
 
     /** The time from a crash to a stage of its detection, or why there is none. */
-    public static String after(Detection crash, OptionalLong when) {
+    public static String after(Detection crash, Stage stage) {
+        OptionalLong when = stage.of(crash);
         if (when.isPresent()) {
             return "+" + seconds(when.getAsLong() - crash.crashedAt());
         }
-        if (crash.knownAt().isPresent()) {
-            // For example, all believed it dead before it crashed, so nobody suspected it afterwards.
-            return "skipped";
+        if (crash.skips(stage)) {
+            return Statistic.SKIPPED;
         }
-        return crash.restartedAt().isPresent() ? "restarted" : "not yet";
+        return crash.restartedAt().isPresent() ? "restarted" : Statistic.NOT_YET;
     }
 
     private void statistics() {

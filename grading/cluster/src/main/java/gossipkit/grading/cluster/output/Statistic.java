@@ -17,9 +17,17 @@ import java.util.function.Function;
  * @param title for people
  * @param unit of the measured and the expected figure
  * @param measured empty if what it measures had not happened by the end, or before something else did
+ * @param absence what to write if nothing is measured
  * @param expected what theory expects, if it has something to say
  */
-public record Statistic(String id, String title, Unit unit, OptionalDouble measured, Optional<Expected> expected) {
+public record Statistic(
+        String id, String title, Unit unit, OptionalDouble measured, String absence, Optional<Expected> expected) {
+
+    /** The run ended first. */
+    public static final String NOT_YET = "not yet";
+
+    /** A crash reached a later stage of its detection without this one. */
+    public static final String SKIPPED = "skipped";
 
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -64,7 +72,7 @@ public record Statistic(String id, String title, Unit unit, OptionalDouble measu
     }
 
     static Statistic of(String id, String title, Unit unit, double measured) {
-        return new Statistic(id, title, unit, OptionalDouble.of(measured), Optional.empty());
+        return new Statistic(id, title, unit, OptionalDouble.of(measured), NOT_YET, Optional.empty());
     }
 
     /** Seconds until that instant, in virtual milliseconds; empty if it has not come. */
@@ -72,13 +80,27 @@ public record Statistic(String id, String title, Unit unit, OptionalDouble measu
         OptionalDouble seconds = untilMillis.isPresent()
                 ? OptionalDouble.of((untilMillis.getAsLong() - sinceMillis) / MILLIS_PER_SECOND)
                 : OptionalDouble.empty();
-        return new Statistic(id, title, Unit.SECONDS, seconds, Optional.empty());
+        return new Statistic(id, title, Unit.SECONDS, seconds, NOT_YET, Optional.empty());
     }
 
     /** Seconds from the middle one of the crashes until then. */
     static Statistic median(String id, String title, List<Detection> crashes, Function<Detection, OptionalLong> when) {
-        String which = crashes.size() == 1 ? "the crash " : "the median crash ";
-        return after("detection." + id, which + title, 0, Detection.medianDelay(crashes, when));
+        return after("detection." + id, titleFor(crashes, title), 0, Detection.medianDelay(crashes, when));
+    }
+
+    /** The same for the crashes that did not skip that stage. */
+    static Statistic median(List<Detection> crashes, Detection.Stage stage) {
+        String id = stage.name().toLowerCase(Locale.ROOT);
+        List<Detection> counted = Detection.through(stage, crashes);
+        Statistic time = after(
+                "detection." + id, titleFor(crashes, stage.title()), 0, Detection.medianDelay(counted, stage::of));
+        return counted.isEmpty()
+                ? new Statistic(time.id, time.title, time.unit, time.measured, SKIPPED, time.expected)
+                : time;
+    }
+
+    private static String titleFor(List<Detection> crashes, String stage) {
+        return (crashes.size() == 1 ? "the crash " : "the median crash ") + stage;
     }
 
     /** Messages of that kind. */
@@ -87,7 +109,7 @@ public record Statistic(String id, String title, Unit unit, OptionalDouble measu
     }
 
     /** A kind of messages for programs: {@code ping_req}, {@code gossip.swim}. */
-    static String id(String kind) {
+    public static String id(String kind) {
         return kind.replaceAll("(?<=[a-z])([A-Z])", "_$1")
                 .replaceFirst(" \\((.*)\\)", ".$1")
                 .toLowerCase(Locale.ROOT);
@@ -115,11 +137,13 @@ public record Statistic(String id, String title, Unit unit, OptionalDouble measu
 
     /** Theory has nothing to say of what never ends. */
     Statistic with(Expected theory) {
-        return Double.isFinite(theory.value()) ? new Statistic(id, title, unit, measured, Optional.of(theory)) : this;
+        return Double.isFinite(theory.value())
+                ? new Statistic(id, title, unit, measured, absence, Optional.of(theory))
+                : this;
     }
 
     Statistic withoutTheory() {
-        return new Statistic(id, title, unit, measured, Optional.empty());
+        return new Statistic(id, title, unit, measured, absence, Optional.empty());
     }
 
     /** Whether it breaks down the figure above it, which its indented title shows. */
@@ -128,7 +152,7 @@ public record Statistic(String id, String title, Unit unit, OptionalDouble measu
     }
 
     public String measuredText() {
-        return measured.isPresent() ? unit.text(measured.getAsDouble()) : "not yet";
+        return measured.isPresent() ? unit.text(measured.getAsDouble()) : absence;
     }
 
     public String expectedText() {

@@ -142,11 +142,10 @@ public final class Statistics {
         double declared = suspicion + theory.timeoutSeconds();
         double known = declared + theory.seconds(theory.spreadRounds());
         return List.of(
-                Statistic.median("suspected", "first suspected", crashes, Detection::suspectedAt)
+                Statistic.median(crashes, Detection.Stage.SUSPECTED)
                         .about(suspicion, "a round until it is probed, one until that has failed"),
-                Statistic.median("declared", "first declared dead", crashes, Detection::declaredAt)
-                        .about(declared, "and the suspicion timeout"),
-                Statistic.median("known", "known dead to all", crashes, Detection::knownAt)
+                Statistic.median(crashes, Detection.Stage.DECLARED).about(declared, "and the suspicion timeout"),
+                Statistic.median(crashes, Detection.Stage.KNOWN)
                         .about(known, "and at most the spreading of the suspicion"));
     }
 

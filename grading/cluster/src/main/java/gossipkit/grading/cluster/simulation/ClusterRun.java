@@ -2,8 +2,11 @@ package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.metrics.Counts;
 import gossipkit.grading.cluster.metrics.Round;
+import gossipkit.grading.cluster.metrics.SwimCounts;
 import gossipkit.grading.core.result.Failure;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -16,6 +19,7 @@ import java.util.OptionalLong;
  * @param counts what was counted
  * @param endMillis how long it lasted: less than the scenario says if a member failed it
  * @param failure why it ended early
+ * @param curves the value of each curve of the lab's picture after each round, by its title, if they were counted
  */
 public record ClusterRun(
         String subject,
@@ -23,7 +27,8 @@ public record ClusterRun(
         List<String> members,
         Counts counts,
         long endMillis,
-        Optional<Failure> failure) {
+        Optional<Failure> failure,
+        Map<String, List<Integer>> curves) {
 
     /** Copies the list. */
     public ClusterRun {
@@ -32,7 +37,8 @@ public record ClusterRun(
 
     /** Why it ended early, and when, as people read it. */
     public Optional<String> failureText() {
-        return failure.map(why -> "the run ended early, after " + endMillis + " ms: " + why.found());
+        String time = BigDecimal.valueOf(endMillis, 3) + " s";
+        return failure.map(why -> "the run ended early, at " + time + ": " + why.found());
     }
 
     /**
@@ -55,9 +61,10 @@ public record ClusterRun(
         return millis.isPresent() ? millis.getAsLong() / round : Double.POSITIVE_INFINITY;
     }
 
-    /** The share of the members that knew it in the end, in percent. */
+    /** The share of the members that knew the news in the end, in percent. In SWIM, that is who has come and gone. */
     public double percentInformed() {
         Round last = counts.rounds().get(counts.rounds().size() - 1);
-        return last.up() == 0 ? 0 : 100.0 * last.informed() / last.up();
+        int informed = counts.swim().map(SwimCounts::informed).orElse(last.informed());
+        return last.up() == 0 ? 0 : 100.0 * informed / last.up();
     }
 }

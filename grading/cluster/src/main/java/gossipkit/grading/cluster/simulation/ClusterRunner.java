@@ -36,7 +36,9 @@ public final class ClusterRunner<P> {
     private final Watcher<P> census;
     private final RunCount count;
     private final MemberGuard guard;
+    private final CurveCount curves;
     private Optional<Recording<P>> recording = Optional.empty();
+    private Optional<Watcher<P>> curveWatcher = Optional.empty();
     private Cluster<P> cluster;
     private long nowMillis;
 
@@ -48,6 +50,7 @@ public final class ClusterRunner<P> {
         this.guard = guard;
         members = names(size);
         census = lab.census(members);
+        curves = new CurveCount(lab.picture(), size);
         count = new RunCount(census, scenario.round().toMillis(), lab.words(), scenario.sites());
     }
 
@@ -73,6 +76,13 @@ public final class ClusterRunner<P> {
     public Recording<P> startRecording() {
         recording = Optional.of(new Recording<>(lab, members));
         return recording.get();
+    }
+
+    /** Call this before the run, which then has the curves of the lab's picture. SWIM has figures of its own. */
+    public void countCurves() {
+        if (!count.followsBeliefs()) {
+            curveWatcher = Optional.of(lab.watcher(members, curves));
+        }
     }
 
     /**
@@ -103,9 +113,17 @@ public final class ClusterRunner<P> {
             failure = guard.run(this::nextRound);
             progress.accept(nowMillis);
         }
+        if (failure.isPresent() && cluster != null) {
+            // The call that failed lies within a round.
+            nowMillis = cluster.nowMillis();
+        }
         subjects.forEach(failure.isEmpty() ? LoadedSubject::endRun : LoadedSubject::abandonRun);
         recording.ifPresent(one -> one.end(nowMillis));
-        return new ClusterRun(subjects.get(0).name(), scenario, members, count.end(nowMillis), nowMillis, failure);
+        if (failure.isPresent()) {
+            recording.ifPresent(one -> one.lastCalled().ifPresent(member -> one.fail(nowMillis, member)));
+        }
+        return new ClusterRun(
+                subjects.get(0).name(), scenario, members, count.end(nowMillis), nowMillis, failure, curves.byTitle());
     }
 
     private void start() {
@@ -128,12 +146,17 @@ public final class ClusterRunner<P> {
     private void happened(TraceEvent event) {
         count.accept(event);
         recording.ifPresent(one -> one.accept(event));
+        curveWatcher.ifPresent(watcher -> watcher.accept(event));
     }
 
     private void nextRound() {
         long left = scenario.length().toMillis() - nowMillis;
         cluster.runFor(Duration.ofMillis(Math.min(left, scenario.round().toMillis())));
         nowMillis = cluster.nowMillis();
+        curveWatcher.ifPresent(watcher -> {
+            watcher.passTo(nowMillis);
+            curves.endRound();
+        });
     }
 
     /** Shows those who look inside each member that was called. */
@@ -149,6 +172,7 @@ public final class ClusterRunner<P> {
             census.called(step);
             count.look(step.atMillis());
             recording.ifPresent(one -> one.called(step));
+            curveWatcher.ifPresent(watcher -> watcher.called(step));
             return Optional.empty();
         }
     }

@@ -5,11 +5,17 @@ import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Picture;
+import gossipkit.tests.simulation.Picture.Colour;
+import gossipkit.tests.simulation.Picture.Judgement;
+import gossipkit.tests.simulation.Picture.MemberLook;
+import gossipkit.tests.simulation.Picture.Sign;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.story.Names;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -28,12 +34,13 @@ public final class Recording<P> implements Consumer<TraceEvent> {
     private final Rows looks = new Rows("at", "member", "look");
     private final Rows links = new Rows("at", "from", "to", "look", "wrong");
     private final Rows counts = new Rows("at", "member", "tally", "count");
+    private Picture picture;
 
     /** @param members who takes part, in the order of their numbers */
     public Recording(SimulatedLab<P> lab, List<String> members) {
         this.lab = lab;
         this.members = List.copyOf(members);
-        Picture picture = lab.picture();
+        this.picture = lab.picture();
         int[] lookOf = new int[members.size()];
         this.watcher = lab.watcher(members, new Board() {
             @Override
@@ -111,6 +118,52 @@ public final class Recording<P> implements Consumer<TraceEvent> {
     /** Each change of a member's tallies. */
     public Rows counts() {
         return counts;
+    }
+
+    /** The member whose call began last: the one that has failed, in a run that ended early. */
+    public Optional<String> lastCalled() {
+        for (TraceEvent event : events.reversed()) {
+            if (event instanceof TraceEvent.Called called) {
+                return Optional.of(called.member());
+            } else if (event instanceof TraceEvent.Arrived arrived) {
+                return receiverOf(arrived.number());
+            } else if (event instanceof TraceEvent.Noted noted && noted.isRestart()) {
+                return noted.member();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> receiverOf(long message) {
+        return events.stream()
+                .flatMap(event -> event instanceof TraceEvent.Sent sent && sent.number() == message
+                        ? sent.to().stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /** The lab's picture. If a member has failed the run, it has one more look, which that member has from then on. */
+    public Picture picture() {
+        return picture;
+    }
+
+    /** Shows that the member has thrown an exception or hung at that time. */
+    public void fail(long atMillis, String member) {
+        List<MemberLook> memberLooks = new ArrayList<>(picture.members());
+        memberLooks.add(new MemberLook("threw or hung", Sign.CROSS, Colour.SYNC, false, false));
+        List<List<Judgement>> judgements = new ArrayList<>(picture.judgements());
+        if (!judgements.isEmpty()) {
+            judgements.add(Collections.nCopies(picture.links().size(), Judgement.RIGHT));
+        }
+        picture = new Picture(
+                memberLooks,
+                picture.links(),
+                judgements,
+                picture.informed(),
+                picture.curves(),
+                picture.messages(),
+                picture.about());
+        looks.add(atMillis, members.indexOf(member), memberLooks.size() - 1);
     }
 
     /** When the last thing happened. */

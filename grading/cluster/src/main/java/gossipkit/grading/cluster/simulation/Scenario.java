@@ -19,9 +19,15 @@ import java.util.stream.Stream;
  * @param faults what happens in the course of it, in the order of the keys and as given
  * @param length how long it lasts
  * @param sites the data centres, if the members are not all in one place
+ * @param changes each setting that differs from its default, and each fault, as the user wrote it
  */
 public record Scenario(
-        SimulatedLab<?> lab, SimulationSettings settings, List<Fault> faults, Duration length, Optional<Sites> sites) {
+        SimulatedLab<?> lab,
+        SimulationSettings settings,
+        List<Fault> faults,
+        Duration length,
+        Optional<Sites> sites,
+        List<Said> changes) {
 
     /** The most members: each may know each, and what each believes of each is counted, which takes memory. */
     public static final int MEMBERS_MAX = 5_000;
@@ -44,15 +50,23 @@ public record Scenario(
      */
     public static Scenario of(SimulatedLab<?> lab, List<Said> said) {
         SimulationSettings usual = lab.network(SimulationSettings.of(MEMBERS, 1).withEventBudget(Long.MAX_VALUE));
-        Scenario scenario =
-                new Scenario(lab, usual.withConfig(lab.settings()), List.of(), lab.length(LENGTH), Optional.empty());
+        Scenario scenario = new Scenario(
+                lab, usual.withConfig(lab.settings()), List.of(), lab.length(LENGTH), Optional.empty(), List.of());
         for (Key key : Key.all()) {
             for (Said one : holding(key, said)) {
-                scenario = scenario.with(one, said);
+                scenario = scenario.with(one, said).noting(one, scenario);
             }
         }
         holding(ScenarioKey.NODES, said).forEach(scenario::requireSameSize);
         return scenario.fitted();
+    }
+
+    private Scenario noting(Said one, Scenario before) {
+        if (equals(before)) {
+            return this;
+        }
+        List<Said> more = Stream.concat(changes.stream(), Stream.of(one)).toList();
+        return new Scenario(lab, settings, faults, length, sites, more);
     }
 
     private Scenario fitted() {
@@ -91,7 +105,9 @@ public record Scenario(
     private Optional<Scenario> afterAnotherSetting(Said one, List<Said> all) {
         return SettingKey.all().stream()
                 .flatMap(key -> holding(key, all).stream())
-                .flatMap(other -> tried(other).flatMap(changed -> changed.tried(one)).stream())
+                .flatMap(other -> tried(other)
+                        .flatMap(changed -> changed.noting(other, this).tried(one))
+                        .stream())
                 .findFirst();
     }
 
@@ -128,16 +144,16 @@ public record Scenario(
     }
 
     Scenario with(UnaryOperator<SimulationSettings> change) {
-        return new Scenario(lab, change.apply(settings), faults, length, sites);
+        return new Scenario(lab, change.apply(settings), faults, length, sites, changes);
     }
 
     Scenario withSites(Sites value) {
-        return new Scenario(lab, settings.withMembers(value.members()), faults, length, Optional.of(value));
+        return new Scenario(lab, settings.withMembers(value.members()), faults, length, Optional.of(value), changes);
     }
 
     /** With the members of another simulation, and the settings that are usual there. */
     Scenario withLab(SimulatedLab<?> other) {
-        return new Scenario(other, settings.withConfig(other.settings()), faults, length, sites);
+        return new Scenario(other, settings.withConfig(other.settings()), faults, length, sites, changes);
     }
 
     Scenario withConfig(String part, Object value) {
@@ -151,12 +167,12 @@ public record Scenario(
         if (value.compareTo(LENGTH_MAX) > 0) {
             throw new IllegalArgumentException("the run is too long: at most " + LENGTH_MAX.toHours() + "h");
         }
-        return new Scenario(lab, settings, faults, value, sites);
+        return new Scenario(lab, settings, faults, value, sites, changes);
     }
 
     Scenario with(Fault fault) {
         fault.requireWithin(settings.members(), length);
         List<Fault> more = Stream.concat(faults.stream(), Stream.of(fault)).toList();
-        return new Scenario(lab, settings, more, length, sites);
+        return new Scenario(lab, settings, more, length, sites, changes);
     }
 }

@@ -44,8 +44,13 @@ class Charts {
     const bars = Math.floor(end / this.barMillis) + 1;
     this.sent = new Array(bars).fill(0);
     this.lost = new Array(bars).fill(0);
-    messages.sentAt.forEach((at) => this.sent[Math.floor(at / this.barMillis)]++);
-    messages.fateAt.forEach((at, i) => messages.fate[i] > UNDER_WAY && this.lost[Math.floor(at / this.barMillis)]++);
+    messages.sentAt.forEach((at) => this.sent[this.barOf(at)]++);
+    messages.fateAt.forEach((at, i) => messages.fate[i] > UNDER_WAY && this.lost[this.barOf(at)]++);
+  }
+
+  // The instant at which a round ends belongs to that round, as in the terminal's table.
+  barOf(time) {
+    return Math.max(0, Math.ceil(time / this.barMillis) - 1);
   }
 
   x(time) {
@@ -55,7 +60,9 @@ class Charts {
   redraw() {
     this.drawMarks();
     this.drawLines("right", 1, [[this.share, colours.good, true]]);
+    byId("right-most").textContent = "100 %";
     const most = Math.max(1, ...this.curves.flat());
+    byId("curve-most").textContent = most.toLocaleString("en");
     const { curves } = this.run.picture;
     this.drawLines("curve", most, this.curves.map((values, i) => [values, colours[colourOf(curves[i])], i > 0, curves[i]]).reverse());
     this.drawBars();
@@ -84,6 +91,7 @@ class Charts {
     const { pen, width, height } = fitted(document.getElementById("load"));
     const { sent, lost } = this;
     const most = Math.max(1, ...sent);
+    byId("load-most").textContent = most.toLocaleString("en");
     const step = this.x(this.barMillis) * width;
     // Pale bars for all messages, so that the lost ones stand out without colours too.
     for (const [values, colour, alpha] of [[sent, colours.probe, 0.35], [lost, colours.lost, 1]]) {
@@ -118,7 +126,7 @@ class Charts {
 
   // What they show at a time, in words: of the cluster at that very time, which may lie between two samples.
   at(time, cluster) {
-    const bar = Math.floor(time / this.barMillis);
+    const bar = this.barOf(time);
     const { good, whole } = cluster.informed();
     const percent = whole ? `${(Math.floor((good / whole) * 1000) / 10).toFixed(1)} %` : "";
     const { judgements, curves } = this.run.picture;

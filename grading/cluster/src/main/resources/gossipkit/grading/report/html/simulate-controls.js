@@ -85,10 +85,12 @@ byId("jumps").append(
   }),
 );
 byId("jumps").closest("section").hidden = film.run.marks.length === 0;
-byId("crashes")?.addEventListener("click", ({ target }) => {
-  if (!target.dataset.at) return;
+document.querySelector("main").addEventListener("click", ({ target }) => {
+  const jump = target.closest(":is(#crashes, #alarms) [data-at]");
+  if (!jump) return;
   film.pause();
-  film.seek(Number(target.dataset.at));
+  if (jump.dataset.member) pin(film.run.names.indexOf(jump.dataset.member));
+  film.seek(Number(jump.dataset.at));
   // On a narrow screen the ring is far above.
   byId("stage").scrollIntoView({ block: "nearest" });
 });

@@ -123,7 +123,7 @@ function showTime({ time, run }) {
 
 function roundText(time, { period, end }) {
   const last = Math.max(1, Math.ceil(end / period));
-  return `round ${Math.min(last, Math.floor(time / period) + 1)} of ${last}`;
+  return `round ${Math.min(last, Math.max(1, Math.ceil(time / period)))} of ${last}`;
 }
 
 // What is for reading, and changes no faster than it can be read.

@@ -92,6 +92,32 @@ class RunCountTest {
     }
 
     @Test
+    void aSuspicionThatIsTakenBackAfterTheCrashDoesNotCount() {
+        allKnowAll();
+        called(80, ANN, "tick()");
+        changed(80, ANN, CAT, MemberState.SUSPECT);
+        count.accept(SwimTrace.crashed(100, CAT));
+        changed(150, ANN, CAT, MemberState.ALIVE);
+        changed(300, BOB, CAT, MemberState.SUSPECT);
+        changed(400, BOB, CAT, MemberState.DEAD);
+        assertThat(count.end(1_000).detections().getFirst().suspectedAt()).hasValue(300);
+    }
+
+    @Test
+    void aFalseSuspicionIsNoLackOfNewsButAMissedRestartIs() {
+        allKnowAll();
+        count.accept(SwimTrace.crashed(100, CAT));
+        changed(200, ANN, CAT, MemberState.DEAD);
+        changed(200, BOB, CAT, MemberState.DEAD);
+        changed(300, ANN, BOB, MemberState.SUSPECT);
+        assertThat(count.end(400).swim().orElseThrow().informed()).isEqualTo(2);
+
+        count.accept(SwimTrace.noted(500, Optional.of(CAT), "restart"));
+        changed(600, ANN, CAT, MemberState.ALIVE);
+        assertThat(count.end(1_000).swim().orElseThrow().informed()).isOne();
+    }
+
+    @Test
     void aMemberThatStartsAgainIsNoLongerMissing() {
         allKnowAll();
         count.accept(SwimTrace.crashed(100, CAT));

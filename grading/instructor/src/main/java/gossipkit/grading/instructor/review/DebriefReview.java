@@ -4,6 +4,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.quiz.QuizFiles;
@@ -78,12 +79,15 @@ final class DebriefReview {
     private Optional<String> execute(String command, StringWriter printed) {
         List<String> words =
                 new ArrayList<>(List.of(command.strip().replace("\"", "").split(" +")));
+        String reference = Subject.Reference.argumentFor(lab);
         if (words.size() < 3
                 || !words.get(0).equals(KitCommand.SCRIPT)
-                || !words.get(2).equals(lab.id())) {
+                || !List.of(lab.id(), reference).contains(words.get(2))) {
             return Optional.of("a command must begin with: " + KitCommand.IN_FILES.line("COMMAND", lab));
         }
-        words.set(2, "solution:" + lab);
+        if (words.get(2).equals(lab.id())) {
+            words.set(2, "solution:" + lab);
+        }
         StringWriter errors = new StringWriter();
         int status = Kit.commandLine(equipment)
                 .setOut(new PrintWriter(printed))
