@@ -53,7 +53,9 @@ class SimulateCommandTest {
     void tellsAStormRoundByRoundAndWhatTheoryExpects() {
         assertThat(kit(STORM)).isZero();
         List<String> lines = out.toString().lines().toList();
-        assertThat(lines.get(0)).isEqualTo("solution: 50 members, 60.0 s, seed 7");
+        assertThat(lines.get(0))
+                .isEqualTo("solution: 50 members, 60.0 s, seed 7, latency 10..50ms, loss 5%, duplicate 1%, crash 3@10s,"
+                        + " restart node7@20s, partition 0-24/25-49@15s..40s");
         assertThat(lines.get(1)).isEqualTo("latency 10 to 50 ms, loss 5 %, duplicates 1 %, fanout 3, a round of 1.0 s");
         assertThat(lines.stream().filter(line -> line.matches(" +[0-9]+ +[0-9]+\\.0 s .*")))
                 .hasSize(60);
@@ -109,7 +111,8 @@ class SimulateCommandTest {
                 """);
         String options = String.join(" ", STORM).replace("--nodes 50", "--nodes 10");
         assertThat(kit(options.replace("0-24/25-49", "0-4/5-9").split(" "))).isZero();
-        String byOptions = out.toString();
+        // The title quotes each option as it was written.
+        String byOptions = out.toString().replace("0-4/5-9", "0-4|5-9");
         assertThat(kit("simulate", "solution", "--scenario", file.toString(), "--seed", "7"))
                 .isZero();
         assertThat(out).hasToString(byOptions);
@@ -119,7 +122,7 @@ class SimulateCommandTest {
     void aMemberThatFailsTheRunIsNamed() {
         assertThat(kit("simulate", "exercise", "--nodes", "3")).isOne();
         assertThat(err.toString())
-                .startsWith("kit: the run ended early, after 0 ms: ")
+                .startsWith("kit: the run ended early, at 0.000 s: ")
                 .contains("TODO", "(GossipProtocol.java:")
                 .hasLineCount(1);
     }
@@ -129,7 +132,7 @@ class SimulateCommandTest {
         String[] asked = {"simulate", "solution:rumour", "--pull-every", "1", "--nodes", "100", "--for", "15s"};
         assertThat(kit(asked)).isZero();
         assertThat(out.toString())
-                .startsWith("solution:rumour: 100 members, 15.0 s, seed 1\n")
+                .startsWith("solution:rumour: 100 members, 15.0 s, seed 1, pull-every 1\n")
                 .contains("pullEvery 1, ", "   know  messages")
                 .containsPattern("\n all know after the start +[0-9.]+ s");
     }

@@ -119,11 +119,16 @@ public final class ClusterRunner<P> {
         }
         subjects.forEach(failure.isEmpty() ? LoadedSubject::endRun : LoadedSubject::abandonRun);
         recording.ifPresent(one -> one.end(nowMillis));
-        if (failure.isPresent()) {
-            recording.ifPresent(one -> one.lastCalled().ifPresent(member -> one.fail(nowMillis, member)));
-        }
+        failure.ifPresent(why -> recording.ifPresent(one -> showFailedMember(why, one)));
         return new ClusterRun(
                 subjects.get(0).name(), scenario, members, count.end(nowMillis), nowMillis, failure, curves.byTitle());
+    }
+
+    /** The script's own questions to a member are not in the trace, and their failures name no member. */
+    private void showFailedMember(Failure failure, Recording<P> recorded) {
+        recorded.lastCalled()
+                .filter(member -> failure.found().contains(" of " + member + " "))
+                .ifPresent(member -> recorded.fail(nowMillis, member));
     }
 
     private void start() {
