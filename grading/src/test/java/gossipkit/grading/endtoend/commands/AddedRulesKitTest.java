@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.endtoend.fixtures.WorkingFolder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +79,7 @@ class AddedRulesKitTest {
     @Test
     void thePublishedSolutionDoesNotPassEvenIfTheCheckIsHiddenAndEarnsNothing() throws Exception {
         settings("rules: false, ");
-        Files.delete(folder.resolve(VISIBLE));
-        write("course/checks/sets/EmptyChecks.java", SOURCE_OF_CHECK.replace("tests.sets;", "tests.sets.hidden;"));
+        hideTheCheck();
 
         new Subjects().find("sets").files().forEach((name, text) -> handIn("idle", name, text));
 
@@ -105,7 +105,7 @@ class AddedRulesKitTest {
         assertThat(folder.resolve("out/exercise/sets/README.md"))
                 .content()
                 .containsSubsequence(
-                        RULE, "you must write task 2", "### Task 2", RULE, "### Task 3", "rule X1, 70 points");
+                        RULE, "you must write task 2", "### Task 2", RULE, "### Task 3", "adds (X1), 70 points");
         assertThat(CodeSources.contents(folder.resolve("out"), path -> !path.startsWith(".git/"))
                         .values())
                 .noneMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("BlankTexts"));
@@ -141,6 +141,41 @@ class AddedRulesKitTest {
         assertThat(kit(0, "grade-tests tests --lab sets --json"))
                 .contains("published-sets")
                 .doesNotContain("variant");
+    }
+
+    @Test
+    void anotherBugInTheSameCheckDoesNotEarnThePass() throws Exception {
+        String refusal = "Demands.demandRefused(\"remove(null)\", () -> replica.remove(null)); replica.add(";
+        write(VISIBLE, SOURCE_OF_CHECK.replace("\"X1\"", "{\"R1\", \"X1\"}").replace("replica.add(", refusal));
+        Path copied = folder.resolve("class/copier/ReplicatedSet.java");
+        Files.writeString(
+                copied,
+                Files.readString(copied)
+                        .replace("Objects.requireNonNull(element, \"element\");", "element = \"\" + element;"));
+
+        assertThat(kit(1, "grade class/copier --isolation none")).contains("rule R1", "not passed (added rule X1)");
+    }
+
+    @Test
+    void aCheckThatExpectsAnExceptionWaitsForTheTodo() throws Exception {
+        write(
+                VISIBLE,
+                SOURCE_OF_CHECK.replace(
+                        "replica.add(\"\");",
+                        "org.assertj.core.api.Assertions.assertThatNullPointerException().isThrownBy(() -> replica.add(null));"));
+
+        assertThat(kit(1, "grade sets"))
+                .containsPattern("one_replica .* not written yet")
+                .doesNotContain("FAILED");
+    }
+
+    @Test
+    void aHandoutSaysThatItCannotJudgeARuleWithOnlyHiddenChecks() throws Exception {
+        hideTheCheck();
+
+        kit(0, "handout out --lab sets");
+
+        assertThat(locally(0, "grade class/copier --isolation none")).contains("no check here judges: X1");
     }
 
     @Test
@@ -184,6 +219,11 @@ class AddedRulesKitTest {
 
         Files.delete(copy);
         assertThat(kit(0, "course check")).doesNotContain("the kit has changed");
+    }
+
+    private void hideTheCheck() throws IOException {
+        Files.delete(folder.resolve(VISIBLE));
+        write("course/checks/sets/EmptyChecks.java", SOURCE_OF_CHECK.replace("tests.sets;", "tests.sets.hidden;"));
     }
 
     private void settings(String more) {

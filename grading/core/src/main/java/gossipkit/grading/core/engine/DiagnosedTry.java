@@ -18,6 +18,7 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
 
     /** Runs the try: for the worker thread. */
     static DiagnosedTry of(CheckInfo check, TryExecutor executor, List<Object> sample) {
+        RunState.current().takeStop();
         long before = GuardedObject.calls();
         RunState.current().takeNull();
         try {

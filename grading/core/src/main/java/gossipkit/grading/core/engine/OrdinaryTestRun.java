@@ -289,6 +289,6 @@ public final class OrdinaryTestRun implements TestExecutionListener {
         if (!check.isMarkedProperty()) {
             return thrown != null || !(stop instanceof UnsupportedOperationException);
         }
-        return thrown != null && TestFailure.isFromAfterTry(thrown);
+        return thrown != null && (TestFailure.isFromAfterTry(thrown) || TestFailure.isCaughtTodo(stop, thrown, check));
     }
 }

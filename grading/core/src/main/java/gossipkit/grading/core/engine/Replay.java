@@ -232,6 +232,7 @@ public final class Replay {
     /** One run of a check, for the worker thread. */
     static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
         RunState.current().takeNull();
+        RunState.current().takeStop();
         long callsBefore = GuardedObject.calls();
         try {
             Constructor<?> constructor = check.type().getDeclaredConstructor();

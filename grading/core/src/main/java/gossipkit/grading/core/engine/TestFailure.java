@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.testrunner.TextDifference;
 import gossipkit.tests.RunState;
 import java.util.List;
@@ -117,10 +118,16 @@ public final class TestFailure {
 
     /** Diagnoses a property that the grader calls directly. An exception in a built-in check is the kit's fault. */
     static Diagnosis ofTry(Throwable thrown, CheckInfo check, boolean subjectWasCalled) {
-        Diagnosis found = Diagnosis.of(thrown, check);
+        Optional<Throwable> todo = RunState.current().takeStop().filter(stop -> isCaughtTodo(stop, thrown, check));
+        Diagnosis found = Diagnosis.of(todo.orElse(thrown), check);
         return found.fault().isEmpty() || check.isBuiltIn()
                 ? found
                 : of(thrown, check, "", check.type().getName()::equals, subjectWasCalled);
+    }
+
+    /** Whether a teacher's check expected another exception, and so has turned a TODO into a failed assertion. */
+    static boolean isCaughtTodo(Throwable stop, Throwable thrown, CheckInfo check) {
+        return thrown instanceof AssertionError && !check.isBuiltIn() && StarterTodo.is(stop);
     }
 
     /** jqwik lets a failure in an {@code @AfterTry} method replace that of the try. */

@@ -291,19 +291,27 @@ public record GradeReport(
                 && unmetAddedRules().isEmpty();
     }
 
-    /** The rules of the course that a check has not earned. Code that is missing or throws does not keep a rule. */
+    /** The course's rules with a check that has not passed. Code that is missing or throws does not keep a rule. */
     public List<Rule> unmetAddedRules() {
         return lab().addedRules().stream()
                 .filter(rule -> !failuresOf(rule).isEmpty())
                 .toList();
     }
 
-    /** The checks outside the bonus that have not earned that rule. */
+    /** The course's rules that no check of a whole grade names, as in a handout that lacks their hidden checks. */
+    public List<Rule> unjudgedAddedRules() {
+        return lab().addedRules().stream()
+                .filter(rule -> isOfWholeLab()
+                        && allChecks().noneMatch(check -> check.rules().contains(rule)))
+                .toList();
+    }
+
+    /** That rule's checks outside the bonus that have not passed. One that blames another rule has stopped too early. */
     public List<CheckReport> failuresOf(Rule rule) {
         return items.stream()
                 .filter(task -> !task.item().bonus())
                 .flatMap(task -> task.failures().stream())
-                .filter(check -> check.broken().contains(rule))
+                .filter(check -> check.rules().contains(rule))
                 .toList();
     }
 

@@ -9,7 +9,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.PublishedSolution;
@@ -43,11 +42,14 @@ record AddedRuleGuard(KitFolder kit, CheckCatalogue checks) {
                 () -> loader.load(new PublishedSolution(kit, lab).sources().base()))) {
             for (Rule rule : lab.addedRules()) {
                 if (!breaks(published, rule, seed)) {
-                    throw new UsageError("nothing was written, because the kit's own reference of " + lab
-                            + " keeps the added rule " + rule + ", so published solutions would pass. Its checks are "
-                            + checks.of(rule).stream().map(CheckInfo::id).collect(Collectors.joining(", "))
-                            + ". Expected: one of them fails on the kit's reference and blames " + rule
-                            + ". Found: none does. Write a check with an input for which the rule changes the result");
+                    throw new UsageError(
+                            "nothing was written, because the kit's own reference of " + lab
+                                    + " keeps the added rule " + rule
+                                    + ", so published solutions would pass. Its checks are "
+                                    + checks.of(rule).stream()
+                                            .map(CheckInfo::id)
+                                            .collect(Collectors.joining(", "))
+                                    + ". Expected: one of them fails on the kit's reference. Found: all pass. Write a check with an input for which the rule changes the result");
                 }
             }
         }
@@ -57,7 +59,6 @@ record AddedRuleGuard(KitFolder kit, CheckCatalogue checks) {
         subject.budget().renew();
         return new Suite(checks, SuiteSettings.outcomesOnly())
                 .run(subject, seed.value(), checks.of(rule), Progress.NONE).checks().stream()
-                        .map(CheckReport::of)
-                        .anyMatch(check -> check.broken().contains(rule));
+                        .anyMatch(check -> !check.passed());
     }
 }

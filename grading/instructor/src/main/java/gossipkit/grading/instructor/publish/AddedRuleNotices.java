@@ -16,15 +16,15 @@ record AddedRuleNotices(String statement, String needed, String onlyHidden, Stri
 
     static final AddedRuleNotices ENGLISH = new AddedRuleNotices(
             "**Added rule %s:** %s",
-            "To pass, you must write task %s and keep this rule.",
+            "It overrides the other rules. To pass, you must write task %s and keep this rule.",
             "Only your instructor has its checks.",
-            "your course's rule %s, ");
+            "what your course adds (%s), ");
 
     static final AddedRuleNotices FRENCH = new AddedRuleNotices(
             "**Règle ajoutée %s :** %s",
-            "Pour réussir, vous devez écrire la tâche %s et respecter cette règle.",
+            "Elle prime sur les autres règles. Pour réussir, vous devez écrire la tâche %s et respecter cette règle.",
             "Seul votre enseignant en a les contrôles.",
-            "la règle %s de votre cours, ");
+            "ce que votre cours ajoute (%s), ");
 
     /** A line of Markdown for each rule, for the top of the first page. */
     List<String> lines(Lab lab) {
@@ -59,7 +59,8 @@ record AddedRuleNotices(String statement, String needed, String onlyHidden, Stri
 
     /** What comes before the points in the sentence that says what a pass needs. */
     String beforePoints(Lab lab) {
-        return lab.addedRules().stream().map(inPassSentence::formatted).collect(Collectors.joining());
+        String ids = lab.addedRules().stream().map(Rule::id).collect(Collectors.joining(", "));
+        return ids.isEmpty() ? "" : inPassSentence.formatted(ids);
     }
 
     private String stated(Rule rule) {

@@ -119,6 +119,7 @@ public record ReportPage(GradeReport report, ReplayCommands commands, int hintSt
         boolean namesGuarantee = report.diagnosis().leadingGuarantee().isPresent();
         return Stream.of(
                         Result.whyNotPassed(report),
+                        Result.unjudgedRules(report),
                         Result.brokenGuarantee(report).filter(any -> !namesGuarantee))
                 .flatMap(Optional::stream)
                 .map(why -> why + ".")

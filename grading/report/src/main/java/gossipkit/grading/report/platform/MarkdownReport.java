@@ -6,6 +6,7 @@ import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.ReplayCommands;
 import gossipkit.grading.report.text.ReportMark;
@@ -55,7 +56,7 @@ final class MarkdownReport {
 
     private void writeHead() {
         boolean graded = report.verdict() == Verdict.GRADED;
-        line("# " + Result.of(report));
+        line("# " + MarkdownText.escape(Result.of(report)));
         ReportMark.line(report).ifPresent(mark -> line("\n**" + mark + "**"));
         NotGraded.apology(report.verdict()).ifPresent(apology -> line("\n" + apology));
         if (graded) {

@@ -37,7 +37,10 @@ public final class Result {
 
     /** What follows the points in the headline. It is true of wrong code and of missing code. */
     public static Optional<String> explanation(GradeReport report) {
-        if (blamesTasks(report) || report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
+        if (report.passed()) {
+            return whyNotPassed(report).or(() -> unjudgedRules(report));
+        }
+        if (blamesTasks(report) || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
             return whyNotPassed(report);
         }
         Optional<String> next = report.diagnosis()
@@ -61,6 +64,14 @@ public final class Result {
         return obstacle(report)
                 .filter(any -> report.hasEnoughPoints())
                 .map(why -> Character.toUpperCase(why.charAt(0)) + why.substring(1));
+    }
+
+    /** Qualifies a pass in a grader that lacks the checks of an added rule. */
+    public static Optional<String> unjudgedRules(GradeReport report) {
+        String rules = report.unjudgedAddedRules().stream().map(Rule::id).collect(Collectors.joining(", "));
+        return rules.isEmpty() || !report.passed()
+                ? Optional.empty()
+                : Optional.of("Your instructor's grade also needs added rules that no check here judges: " + rules);
     }
 
     /** Names a broken guarantee, since the score line only counts them. */
