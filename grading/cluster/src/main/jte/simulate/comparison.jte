@@ -23,6 +23,9 @@
 @endfor
 </tbody>
 </table></div>
+@for(var outcome : table.outcomes())
+<p class="quoted">${outcome}</p>
+@endfor
 <p class="soft notes">${String.join(" ", table.notes())}</p>
 </section>
 <section class="card stack" aria-labelledby="charts">

@@ -219,6 +219,39 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aRestartHidesNoStageThatWasReachedAndNobodyLearnsOfACrashOfAll() {
+        String compare = "simulate solution --nodes 4 --for 12s --seeds 1 --compare fanout=2,3 --crash ";
+
+        assertThat(kit((compare + "node3@3s --restart node3@8s").split(" "))).isZero();
+        assertThat(out.toString()).containsPattern("first suspected +\\d").containsPattern("dead to all +restarted");
+
+        assertThat(kit((compare + "4@3s").split(" "))).isZero();
+        assertThat(out.toString()).containsPattern("dead to all +not yet");
+    }
+
+    @Test
+    void aComparisonRemovesTheRunsOfALongerOne(@TempDir Path folder) {
+        for (String seeds : List.of("2", "1")) {
+            String page = folder.resolve("c.html").toString();
+            assertThat(kit(
+                            "simulate",
+                            "solution:rumour",
+                            "--compare",
+                            "nodes=2,3",
+                            "--for",
+                            "2s",
+                            "--seeds",
+                            seeds,
+                            "--html",
+                            page))
+                    .isZero();
+        }
+
+        assertThat(folder.resolve("c-runs/run-2.html")).exists();
+        assertThat(folder.resolve("c-runs/run-3.html")).doesNotExist();
+    }
+
+    @Test
     void aSubjectThatFailsIsNotCompared() {
         assertThat(kit("simulate", "exercise", "--compare", "nodes=5,6", "--seeds", "1"))
                 .isOne();

@@ -83,14 +83,14 @@ class AddedRulesKitTest {
 
         new Subjects().find("sets").files().forEach((name, text) -> handIn("idle", name, text));
 
-        kit(0, "batch class --lab sets --jobs 1 --isolation none --no-mutants");
+        write("roster.csv", "Name,ID\nAda Byron,ada\nCo Pier,copier\nId Le,idle\n");
 
-        assertThat(folder.resolve("class-grades/reports/idle/report.txt"))
-                .content()
-                .contains("untouched starter");
+        kit(0, "batch class --lab sets --jobs 1 --isolation none --no-mutants --roster roster.csv");
+
+        assertThat(folder.resolve("class-grades/final.csv")).content().containsPattern("idle.*starter");
         assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
                 .content()
-                .startsWith("passed: 100.0");
+                .contains("\npassed: 100.0");
         assertThat(folder.resolve("class-grades/reports/copier/report.txt"))
                 .content()
                 .contains("not passed: 100.0")
@@ -151,7 +151,9 @@ class AddedRulesKitTest {
         Files.writeString(
                 copied,
                 Files.readString(copied)
-                        .replace("Objects.requireNonNull(element, \"element\");", "element = \"\" + element;"));
+                        .replace(
+                                "Objects.requireNonNull(element, \"element\");",
+                                "if (element == null) { return new Dots(); }"));
 
         assertThat(kit(1, "grade class/copier --isolation none")).contains("rule R1", "not passed (added rule X1)");
     }

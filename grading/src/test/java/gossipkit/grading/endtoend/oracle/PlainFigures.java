@@ -55,6 +55,18 @@ final class PlainFigures {
                 .count();
     }
 
+    /** The false declarations at which no other running member held the victim dead. */
+    long falseDeaths() {
+        return reports.stream()
+                .filter(report ->
+                        report.byItself() && report.state() == MemberState.DEAD && runs(report.about(), report.place()))
+                .filter(report -> runningAt(report.place()).stream()
+                        .filter(other -> !other.equals(report.who()))
+                        .noneMatch(other ->
+                                belief(other, report.about(), report.place()).equals(Optional.of(MemberState.DEAD))))
+                .count();
+    }
+
     double messagesEach() {
         return (double) trace.stream().filter(TraceEvent.Sent.class::isInstance).count() / members.size();
     }

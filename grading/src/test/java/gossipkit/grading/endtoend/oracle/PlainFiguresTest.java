@@ -111,6 +111,7 @@ class PlainFiguresTest {
     private static Map<String, Double> plainFiguresOf(Recording<?> run) {
         PlainFigures plain = new PlainFigures(run.members(), run.events());
         return new TreeMap<>(Map.of(
+                "false.deaths.victims", (double) plain.falseDeaths(),
                 "false.deaths", (double) plain.falseAlarms(MemberState.DEAD),
                 "false.suspicions", (double) plain.falseAlarms(MemberState.SUSPECT),
                 "detection.suspected", plain.secondsTo(Optional.of(MemberState.SUSPECT)),

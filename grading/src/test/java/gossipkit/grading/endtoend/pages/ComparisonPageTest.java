@@ -65,9 +65,7 @@ class ComparisonPageTest {
         assertThat(browser.all("main > :first-child #figures tbody tr"))
                 .hasSizeGreaterThan(7)
                 .allSatisfy(row -> assertThat(squeezed(printed)).contains(squeezed(row.getText())));
-        assertThat(text("#figures"))
-                .containsPattern("false deaths declared 0 \\* [1-9]")
-                .contains("skipped");
+        assertThat(text("#figures")).containsPattern("false deaths 0 \\* [1-9]").contains("skipped");
         assertThat(text("#settings")).isEqualTo("12 members, 35.0 s, loss 10%, crash 3@10s");
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.experiment;
 
+import gossipkit.grading.cluster.metrics.FalseAlarms.Raised;
 import gossipkit.grading.cluster.metrics.Round;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.swim.MemberState;
@@ -7,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -45,9 +47,11 @@ public record Chart(String title, double top, double seconds, List<Panel> panels
         boolean isSwim = first.counts().swim().isPresent();
         List<Chart> charts = new ArrayList<>();
         if (isSwim) {
-            charts.add(of("False deaths declared so far", table, (run, round) -> raised(run, round, MemberState.DEAD)));
+            charts.add(of("False deaths so far", table, (run, round) -> raised(run, round, Raised::isNewDeath)));
             charts.add(of(
-                    "False suspicions raised so far", table, (run, round) -> raised(run, round, MemberState.SUSPECT)));
+                    "False suspicions raised so far",
+                    table,
+                    (run, round) -> raised(run, round, alarm -> alarm.state() == MemberState.SUSPECT)));
         }
         charts.add(of(
                 isSwim ? "Members with a correct view, in %" : "Members that know it, in %",
@@ -68,9 +72,9 @@ public record Chart(String title, double top, double seconds, List<Panel> panels
         return round.up() == 0 ? 0 : (double) count / round.up();
     }
 
-    private static double raised(ClusterRun run, Round round, MemberState state) {
+    private static double raised(ClusterRun run, Round round, Predicate<Raised> counts) {
         return run.counts().swim().orElseThrow().falseAlarms().raised().stream()
-                .filter(alarm -> alarm.state() == state && alarm.atMillis() <= round.endMillis())
+                .filter(alarm -> counts.test(alarm) && alarm.atMillis() <= round.endMillis())
                 .count();
     }
 

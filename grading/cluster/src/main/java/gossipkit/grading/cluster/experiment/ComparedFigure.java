@@ -14,7 +14,8 @@ import java.util.function.ToDoubleFunction;
  *
  * @param id a machine-readable name, such as {@code false.deaths}
  * @param heading the title of its {@link CrashDrill}; empty if it is a figure of the scenario itself
- * @param bySeed infinite if the run ended first, and NaN if a crash skipped the stage that it measures
+ * @param bySeed infinite if the run ended first, and NaN if no crash counts for the stage that it measures
+ * @param absence the word for NaN
  */
 @JsonPropertyOrder({"id", "heading", "title", "measured"})
 public record ComparedFigure(
@@ -23,7 +24,8 @@ public record ComparedFigure(
         String title,
         @JsonIgnore Spelling spelling,
         @JsonIgnore Better better,
-        @JsonIgnore List<Double> bySeed) {
+        @JsonIgnore List<Double> bySeed,
+        @JsonIgnore String absence) {
 
     /** Which values a protocol should aim at. */
     enum Better {
@@ -45,7 +47,8 @@ public record ComparedFigure(
                 title,
                 spelling,
                 better,
-                runs.stream().map(figure::applyAsDouble).toList());
+                runs.stream().map(figure::applyAsDouble).toList(),
+                "");
     }
 
     /** Without the seeds on which it is skipped. */
@@ -64,10 +67,10 @@ public record ComparedFigure(
     /** {@code 5.1 (4.0 to not yet)}. */
     String text() {
         if (skipped() == bySeed.size()) {
-            return Statistic.SKIPPED;
+            return absence;
         }
         return spelling.range(measured(), Statistic.NOT_YET)
-                + (skipped() == 0 ? "" : ", " + Statistic.SKIPPED + " on " + skipped());
+                + (skipped() == 0 ? "" : ", " + absence + " on " + skipped());
     }
 
     /** The value on that seed as it is printed, and so that lower is better. NaN if it cannot be ranked. */

@@ -41,7 +41,7 @@ public final class ComparisonPages implements AutoCloseable {
     public ClusterRun play(ClusterRunner<?> runner) {
         Recording<?> recording = runner.startRecording();
         ClusterRun run = runner.run(_ -> {});
-        String name = "run-" + (names.size() + 1) + ".html";
+        String name = nameOf(names.size() + 1);
         OutputFolder.writeFile(waiting.path().resolve(name), AnimationPage.of(run, recording));
         names.put(run, name);
         return run;
@@ -56,10 +56,18 @@ public final class ComparisonPages implements AutoCloseable {
                     name,
                     target -> Files.copy(waiting.path().resolve(name), target, StandardCopyOption.REPLACE_EXISTING));
         }
+        // An earlier comparison may have had more runs.
+        for (int number = all.size() + 1; runs.hasOwn(nameOf(number)); number++) {
+            runs.delete(nameOf(number));
+        }
         String folder = URLEncoder.encode(runs.path().getFileName().toString(), StandardCharsets.UTF_8)
                 .replace("+", "%20");
         page.write(ComparisonPage.of(table, run -> folder + "/" + names.get(run)));
         return page + ", with its runs in " + runs.path();
+    }
+
+    private static String nameOf(int number) {
+        return "run-" + number + ".html";
     }
 
     @Override

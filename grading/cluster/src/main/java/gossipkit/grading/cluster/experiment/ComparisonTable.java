@@ -128,6 +128,12 @@ public record ComparisonTable(Optional<String> key, List<Candidate> candidates, 
             notes.add(BEST + " marks the best value of a line, if each seed has the same best ones.");
         }
         notes.add("Messages count for the whole run.");
+        if (seeds % 2 == 0) {
+            notes.add("Of two middle values, the lower one is the median.");
+        }
+        if (lines.stream().anyMatch(line -> line.id().startsWith("false.deaths"))) {
+            notes.add("A false death counts once, however many members declare it.");
+        }
         if (lines.stream().anyMatch(line -> line.id().startsWith("rounds."))) {
             notes.add("Rounds count from the last news.");
         }
@@ -138,14 +144,19 @@ public record ComparisonTable(Optional<String> key, List<Candidate> candidates, 
             notes.add("\"" + Statistic.NOT_YET + "\" means that the run ended first.");
         }
         if (hasWord(Statistic.SKIPPED)) {
-            notes.add("\"" + Statistic.SKIPPED
-                    + "\" means that the crashes went past this stage, or restarted before all knew.");
+            notes.add("\"" + Statistic.SKIPPED + "\" means that a crash reached a later stage without this one.");
         }
         if (lines.stream().anyMatch(line -> !line.heading().isEmpty())) {
             notes.addAll(notesOnDrills());
         }
-        candidates.forEach(candidate -> notes.addAll(outcomeOf(candidate)));
         return notes;
+    }
+
+    /** How each candidate's first run has ended, if the lab tells that in words. */
+    public List<String> outcomes() {
+        return candidates.stream()
+                .flatMap(candidate -> outcomeOf(candidate).stream())
+                .toList();
     }
 
     private List<String> outcomeOf(Candidate candidate) {
@@ -183,7 +194,10 @@ public record ComparisonTable(Optional<String> key, List<Candidate> candidates, 
                     (line.isDetail() ? "  " : "") + line.title().strip(),
                     line.cells().stream().map(Cell::text)));
         }
-        return new Columns(Set.of()).text(rows) + "\n" + String.join("\n", notes()) + "\n";
+        return new Columns(Set.of()).text(rows) + "\n"
+                + Stream.concat(outcomes().stream(), notes().stream())
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static List<String> row(String title, Stream<String> cells) {

@@ -3,6 +3,7 @@ package gossipkit.grading.cluster.experiment;
 import gossipkit.grading.cluster.experiment.ComparedFigure.Better;
 import gossipkit.grading.cluster.metrics.Detection;
 import gossipkit.grading.cluster.metrics.Detection.Stage;
+import gossipkit.grading.cluster.metrics.FalseAlarms;
 import gossipkit.grading.cluster.output.Statistic;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.swim.MemberState;
@@ -41,7 +42,8 @@ final class LabFigures {
     }
 
     private void addSwim() {
-        add("false.deaths", "false deaths declared", Spelling.WHOLE, run -> raised(run, MemberState.DEAD));
+        add("false.deaths.victims", "false deaths", Spelling.WHOLE, LabFigures::victims);
+        addUnranked("false.deaths", "  declarations of them", Spelling.WHOLE, run -> raised(run, MemberState.DEAD));
         add("false.suspicions", "false suspicions raised", Spelling.WHOLE, run -> raised(run, MemberState.SUSPECT));
         if (runs.stream().anyMatch(run -> !run.counts().detections().isEmpty())) {
             List.of(Stage.values()).forEach(this::addDetection);
@@ -64,12 +66,14 @@ final class LabFigures {
         // The earlier stages only explain the last one.
         Better better = stage == Stage.KNOWN ? Better.LOWER : Better.NEITHER;
         String title = "seconds until a crash is " + stage.title();
-        figures.add(ComparedFigure.of(id, title, Spelling.TENTHS, better, runs, run -> secondsTo(stage, run)));
+        List<Double> bySeed = runs.stream().map(run -> secondsTo(stage, run)).toList();
+        List<Detection> all =
+                runs.stream().flatMap(run -> run.counts().detections().stream()).toList();
+        figures.add(new ComparedFigure(id, "", title, Spelling.TENTHS, better, bySeed, Statistic.whyNone(stage, all)));
     }
 
     private static double secondsTo(Stage stage, ClusterRun run) {
-        List<Detection> crashes =
-                Detection.through(stage, Detection.lasting(run.counts().detections()));
+        List<Detection> crashes = Detection.countedFor(stage, run.counts().detections());
         if (crashes.isEmpty()) {
             return Double.NaN;
         }
@@ -81,6 +85,12 @@ final class LabFigures {
         return run.counts().swim().orElseThrow().falseAlarms().raised(state);
     }
 
+    private static double victims(ClusterRun run) {
+        return run.counts().swim().orElseThrow().falseAlarms().raised().stream()
+                .filter(FalseAlarms.Raised::isNewDeath)
+                .count();
+    }
+
     private static double largestButSync(ClusterRun run) {
         return run.counts().traffic().sent().entrySet().stream()
                 .filter(kind -> !kind.getKey().equals("Sync"))
@@ -89,15 +99,13 @@ final class LabFigures {
                 .orElse(0);
     }
 
-    /** A lab that tells its outcome in words, as quorum does, may be right to deliver nothing. */
-    private Better rankOfSpread(Better usual) {
+    /** A lab that tells its outcome in words, as quorum does, is judged by that, and not by speed or cost. */
+    private Better ranked(Better usual) {
         return runs.getFirst().counts().outcome().isEmpty() ? usual : Better.NEITHER;
     }
 
     private void addRounds(String id, String share, int percent) {
-        String title = "rounds until " + share + " know it";
-        figures.add(ComparedFigure.of(
-                id, title, Spelling.HUNDREDTHS, rankOfSpread(Better.LOWER), runs, run -> run.roundsTo(percent)));
+        add(id, "rounds until " + share + " know it", Spelling.HUNDREDTHS, run -> run.roundsTo(percent));
     }
 
     private void addSpread() {
@@ -109,7 +117,7 @@ final class LabFigures {
 
     private void addInformed(String title) {
         figures.add(ComparedFigure.of(
-                "informed", title, Spelling.PERCENT, rankOfSpread(Better.HIGHER), runs, ClusterRun::percentInformed));
+                "informed", title, Spelling.PERCENT, ranked(Better.HIGHER), runs, ClusterRun::percentInformed));
     }
 
     private void addCurves() {
@@ -151,7 +159,7 @@ final class LabFigures {
     }
 
     private void add(String id, String title, Spelling spelling, ToDoubleFunction<ClusterRun> figure) {
-        figures.add(ComparedFigure.of(id, title, spelling, Better.LOWER, runs, figure));
+        figures.add(ComparedFigure.of(id, title, spelling, ranked(Better.LOWER), runs, figure));
     }
 
     private void addUnranked(String id, String title, Spelling spelling, ToDoubleFunction<ClusterRun> figure) {

@@ -51,7 +51,7 @@ final class SiteFigures {
                         .map(run -> run.getOrDefault(source.statistic(), Double.POSITIVE_INFINITY))
                         .toList();
                 all.add(new ComparedFigure(
-                        idPrefix + source.id(), heading, source.title(), format, Better.LOWER, values));
+                        idPrefix + source.id(), heading, source.title(), format, Better.LOWER, values, ""));
             }
         }
         return all;

@@ -56,9 +56,12 @@ public record Detection(
                         .anyMatch(later -> later.of(this).isPresent());
     }
 
-    /** Those of the crashes that did not skip that stage. */
-    public static List<Detection> through(Stage stage, List<Detection> crashes) {
-        return crashes.stream().filter(crash -> !crash.skips(stage)).toList();
+    /** The crashes that have reached that stage, or might have if the run had gone on. */
+    public static List<Detection> countedFor(Stage stage, List<Detection> crashes) {
+        return crashes.stream()
+                .filter(crash -> stage.of(crash).isPresent()
+                        || !crash.skips(stage) && crash.restartedAt().isEmpty())
+                .toList();
     }
 
     /** Those of the crashes that count: whoever starts again at once was not there to be found missing. */

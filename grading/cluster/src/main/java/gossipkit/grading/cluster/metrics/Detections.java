@@ -116,7 +116,7 @@ final class Detections implements ClusterState.Follower {
     }
 
     private void look(int member, long nowMillis) {
-        if (allAreRight.test(member)) {
+        if (allAreRight.test(member) && state.up() > 0) {
             open.remove(member).knownAt = OptionalLong.of(nowMillis);
         }
     }

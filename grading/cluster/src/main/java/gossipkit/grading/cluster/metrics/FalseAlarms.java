@@ -12,8 +12,17 @@ import java.util.List;
  */
 public final class FalseAlarms {
 
-    /** A member has begun to suspect a running one, or declared it dead, by its own probe or timer. */
-    public record Raised(long atMillis, String who, String about, MemberState state) {
+    /**
+     * A member has begun to suspect a running one, or declared it dead, by its own probe or timer.
+     *
+     * @param first whether no other member believed the same at that time
+     */
+    public record Raised(long atMillis, String who, String about, MemberState state, boolean first) {
+
+        /** Several timers often end one suspicion, but its victim dies only once. */
+        public boolean isNewDeath() {
+            return first && state == MemberState.DEAD;
+        }
 
         public String text() {
             return who + (state == MemberState.SUSPECT ? " suspects " + about : " declares " + about + " dead");
@@ -24,11 +33,12 @@ public final class FalseAlarms {
     private final long[] raisedWhileSplit = new long[MemberState.values().length];
     private final long[] adopted = new long[MemberState.values().length];
 
-    void add(long atMillis, FailureAlarm alarm, boolean split) {
+    void add(long atMillis, FailureAlarm alarm, boolean first, boolean split) {
         if (alarm.adopted()) {
             adopted[alarm.state().ordinal()]++;
         } else {
-            raised.add(new Raised(atMillis, Nodes.name(alarm.who() + 1), Nodes.name(alarm.about() + 1), alarm.state()));
+            raised.add(new Raised(
+                    atMillis, Nodes.name(alarm.who() + 1), Nodes.name(alarm.about() + 1), alarm.state(), first));
             raisedWhileSplit[alarm.state().ordinal()] += split ? 1 : 0;
         }
     }

@@ -29,7 +29,8 @@ final class SwimCount {
     void see(TraceEvent event, boolean split) {
         FailureAlarm.of(event, state).ifPresent(alarm -> {
             if (alarm.isFalse()) {
-                falseAlarms.add(event.atMillis(), alarm, split);
+                boolean first = state.believers(alarm.about(), Belief.of(alarm.state())) <= 1;
+                falseAlarms.add(event.atMillis(), alarm, first, split);
             } else if (alarm.state() == MemberState.SUSPECT
                     && state.process(alarm.who()).takesPart()) {
                 // A suspicion in the slow pool is no belief of the process, but it is the crash being noticed.

@@ -158,7 +158,7 @@ public final class SimulationText {
         if (crash.skips(stage)) {
             return Statistic.SKIPPED;
         }
-        return crash.restartedAt().isPresent() ? "restarted" : Statistic.NOT_YET;
+        return crash.restartedAt().isPresent() ? Statistic.RESTARTED : Statistic.NOT_YET;
     }
 
     private void statistics() {

@@ -29,6 +29,9 @@ public record Statistic(
     /** A crash reached a later stage of its detection without this one. */
     public static final String SKIPPED = "skipped";
 
+    /** A member started again before its crash reached this stage. */
+    public static final String RESTARTED = "restarted";
+
     private static final double MILLIS_PER_SECOND = 1_000;
 
     /** What a figure counts, and so how it is written. */
@@ -88,15 +91,20 @@ public record Statistic(
         return after("detection." + id, titleFor(crashes, title), 0, Detection.medianDelay(crashes, when));
     }
 
-    /** The same for the crashes that did not skip that stage. */
+    /** The same for the crashes that count for that stage. */
     static Statistic median(List<Detection> crashes, Detection.Stage stage) {
         String id = stage.name().toLowerCase(Locale.ROOT);
-        List<Detection> counted = Detection.through(stage, crashes);
+        List<Detection> counted = Detection.countedFor(stage, crashes);
         Statistic time = after(
                 "detection." + id, titleFor(crashes, stage.title()), 0, Detection.medianDelay(counted, stage::of));
         return counted.isEmpty()
-                ? new Statistic(time.id, time.title, time.unit, time.measured, SKIPPED, time.expected)
+                ? new Statistic(time.id, time.title, time.unit, time.measured, whyNone(stage, crashes), time.expected)
                 : time;
+    }
+
+    /** The word for crashes that do not count for that stage. */
+    public static String whyNone(Detection.Stage stage, List<Detection> crashes) {
+        return crashes.stream().anyMatch(crash -> crash.skips(stage)) ? SKIPPED : RESTARTED;
     }
 
     private static String titleFor(List<Detection> crashes, String stage) {

@@ -134,7 +134,7 @@ public final class Statistics {
     }
 
     private List<Statistic> detections() {
-        List<Detection> crashes = Detection.lasting(swim.detections());
+        List<Detection> crashes = swim.detections();
         if (crashes.isEmpty()) {
             return List.of();
         }

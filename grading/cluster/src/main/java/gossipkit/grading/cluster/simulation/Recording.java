@@ -150,7 +150,7 @@ public final class Recording<P> implements Consumer<TraceEvent> {
     /** Shows that the member has thrown an exception or hung at that time. */
     public void fail(long atMillis, String member) {
         List<MemberLook> memberLooks = new ArrayList<>(picture.members());
-        memberLooks.add(new MemberLook("threw or hung", Sign.CROSS, Colour.SYNC, false, false));
+        memberLooks.add(new MemberLook("threw or hung", Sign.QUESTION, Colour.DEAD, false, false));
         List<List<Judgement>> judgements = new ArrayList<>(picture.judgements());
         if (!judgements.isEmpty()) {
             judgements.add(Collections.nCopies(picture.links().size(), Judgement.RIGHT));

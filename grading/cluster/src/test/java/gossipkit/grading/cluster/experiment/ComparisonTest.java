@@ -78,7 +78,8 @@ class ComparisonTest {
     private static List<Integer> best(List<Double>... columns) {
         List<ComparedFigure> figures = new ArrayList<>();
         for (List<Double> bySeed : columns) {
-            figures.add(new ComparedFigure("id", "", "title", Spelling.TENTHS, ComparedFigure.Better.LOWER, bySeed));
+            figures.add(new ComparedFigure(
+                    "id", "", "title", Spelling.TENTHS, ComparedFigure.Better.LOWER, bySeed, "skipped"));
         }
         return ComparisonTable.bestOnEachSeed(figures);
     }
