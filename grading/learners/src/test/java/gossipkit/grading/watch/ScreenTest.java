@@ -49,7 +49,8 @@ class ScreenTest {
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Marking.RULES);
+                Marking.RULES,
+                List.of());
 
         assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))
                 .contains("watches exercise, DS", "q quit")

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -102,7 +103,8 @@ class GradescopeMetadataTest {
                 Map.of("code", code, "essay", 100 - code),
                 Optional.empty(),
                 Optional.ofNullable(stated),
-                Marking.RULES);
+                Marking.RULES,
+                List.of());
         MarkCoverage coverage = new MarkCoverage(terms, false, true);
 
         assertThat(metadata.scale(Points.of(code), coverage)).isEqualTo(best);
@@ -138,6 +140,7 @@ class GradescopeMetadataTest {
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Marking.RULES));
+                Marking.RULES,
+                List.of()));
     }
 }

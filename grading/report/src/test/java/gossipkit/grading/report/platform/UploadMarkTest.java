@@ -87,7 +87,8 @@ class UploadMarkTest {
                 parts,
                 Optional.of(30),
                 Optional.empty(),
-                Marking.RULES);
+                Marking.RULES,
+                List.of());
         return new MarkCoverage(terms, trusted, trusted);
     }
 }
