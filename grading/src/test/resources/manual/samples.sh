@@ -1,4 +1,4 @@
-# Writes the files that the recipes of HOW-DO-I.md take for granted. KIT_FOLDER is the unpacked zip.
+# Writes the files that the recipes of the manual take for granted. KIT_FOLDER is the unpacked zip.
 mkdir -p bank bank-starter term
 cat > bank/Account.java <<'END'
 public class Account {
@@ -23,7 +23,7 @@ END
 sed 's/AccountTest/OverdraftTest/; s/10, 3/7, 8/' bank/AccountTest.java > bank/OverdraftTest.java
 
 cd term
-# RecipesIT inserts the commands at the top of that page, which also set $correct.
+# RecipesIT inserts the commands at the top of its index, which also set $correct.
 @submissions@
 for folder in teams/otters last-year/cbabbage; do
     mkdir -p "$folder"

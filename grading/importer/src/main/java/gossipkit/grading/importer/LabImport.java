@@ -132,7 +132,7 @@ public final class LabImport {
                     .replace(staging.resolve("project").toString(), folder.toString())
                     .replace(staging.toString(), target.toString());
             throw new UsageError(
-                    message + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
+                    message + "\nNothing was written. grading/docs/IMPORTED-LABS.md says what an exercise may do.",
                     refused);
         } catch (IOException e) {
             throw new UsageError("cannot import " + folder + " into " + target + ": " + FileErrors.reason(e), e);

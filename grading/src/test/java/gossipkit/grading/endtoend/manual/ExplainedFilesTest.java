@@ -27,7 +27,7 @@ class ExplainedFilesTest {
     @TempDir
     private Path folder;
 
-    private final String explained = read(Path.of("docs/SUBMISSIONS.md")) + read(Path.of("docs/MUTATION-REPORTS.md"));
+    private final String explained = read(Path.of("docs/RESULTS-FILES.md"));
 
     @Test
     void thoseOfOneGrade() throws IOException {

@@ -57,7 +57,7 @@ class InstructorsGuideTest {
     }
 
     private static String sourceOf(String name) throws IOException {
-        String guide = Files.readString(Path.of("docs/WRITING-A-LAB.md"));
+        String guide = Files.readString(Path.of("docs/WRITE-A-CHECK.md")) + Files.readString(Path.of("docs/CHECKS.md"));
         return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
                 .matcher(guide)
                 .results()

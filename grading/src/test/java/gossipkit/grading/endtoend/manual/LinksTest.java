@@ -60,10 +60,13 @@ class LinksTest {
     }
 
     @Test
-    void theReadmeLinksToEveryEnglishPageOfTheDocs() throws IOException {
-        assertThat(Pages.ofManual(KIT).stream().skip(1))
-                .isNotEmpty()
-                .isSubsetOf(Links.targets(KIT.resolve("README.md")));
+    void theReadmeOrTheIndexLinksToEveryEnglishPageOfTheDocs() throws IOException {
+        List<Path> linked = new ArrayList<>(Links.targets(KIT.resolve("README.md")));
+        linked.addAll(Links.targets(KIT.resolve("grading/docs/README.md")));
+        // Only the comments in older courses lead here.
+        linked.add(KIT.resolve("grading/docs/YOUR-COURSE.md"));
+
+        assertThat(Pages.ofManual(KIT).stream().skip(1)).isNotEmpty().isSubsetOf(linked);
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
-import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,10 +28,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The sections that "How do I" links to work as they are written, with the zip of this build. An {@code sh} block is
+ * The procedures of the manual work as they are written, with the zip of this build. An {@code sh} block is
  * run. A {@code text} block quotes the file that the paragraph before it names last, or else the screen. Any other
  * block is saved as that file, but a {@code diff} is applied to it if it exists.
  */
@@ -41,12 +40,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecipesIT {
 
     private static final Path DOCS = Checkout.path("grading/docs");
-    private static final String TWO_HOUR_LAB = "YOUR-COURSE.md#a-two-hour-lab";
+    private static final String TWO_HOUR_LAB = "SET-A-LAB.md#teach-a-two-hour-lab";
     private static final Map<String, String> PREREQUISITES = Map.of(
-            "YOUR-COURSE.md#update-a-handout",
-            "YOUR-COURSE.md#handouts",
-            "SUBMISSIONS.md#return-the-reports",
-            "SUBMISSIONS.md#collect-git-repositories");
+            "SET-A-LAB.md#update-the-handout",
+            "SET-A-LAB.md#hand-out-the-lab",
+            "GIVE-FEEDBACK.md#return-the-reports",
+            "COLLECT-WORK.md#collect-git-repositories");
 
     @TempDir
     private static Path shared;
@@ -62,26 +61,42 @@ class RecipesIT {
         String samples = Files.readString(Checkout.path("grading/src/test/resources/manual/samples.sh"))
                 .replace(
                         "@submissions@",
-                        Markdown.read(DOCS.resolve("HOW-DO-I.md"))
+                        Markdown.read(DOCS.resolve("README.md"))
                                 .all(FencedCodeBlock.class)
                                 .get(0)
                                 .getLiteral());
         run(samples, Files.createDirectory(shared.resolve("samples")), 0);
     }
 
-    /** All but those that another recipe or test follows first. */
-    static Stream<String> recipes() {
-        Markdown index = Markdown.read(DOCS.resolve("HOW-DO-I.md"));
-        return Stream.of("prepare-a-lab", "grade", "give-marks")
-                .flatMap(anchor -> index.section(anchor).stream())
-                .flatMap(list -> Markdown.below(list, Link.class).stream())
-                .map(Link::getDestination)
-                .distinct()
-                .filter(link -> !link.equals(TWO_HOUR_LAB) && !PREREQUISITES.containsValue(link));
-    }
-
     @ParameterizedTest
-    @MethodSource("recipes")
+    @ValueSource(
+            strings = {
+                "SET-A-LAB.md#change-the-points",
+                "SET-A-LAB.md#teach-a-short-lab",
+                "SET-A-LAB.md#update-the-handout",
+                "COLLECT-WORK.md#grade-a-folder-or-a-download",
+                "COLLECT-WORK.md#grade-git-repositories",
+                "COLLECT-WORK.md#keep-the-random-choices-secret",
+                "COLLECT-WORK.md#grade-learners-tests",
+                "GIVE-MARKS.md#get-the-marks",
+                "GIVE-MARKS.md#deduct-points-for-late-work",
+                "GIVE-MARKS.md#give-an-extension-or-change-a-mark",
+                "GIVE-MARKS.md#add-points-that-you-mark-yourself",
+                "GIVE-MARKS.md#mark-teams",
+                "GIVE-FEEDBACK.md#comment-on-a-mistake-or-a-submission",
+                "GIVE-FEEDBACK.md#find-copied-code",
+                "GIVE-FEEDBACK.md#return-the-reports",
+                "REGRADE.md#preview-a-change",
+                "REGRADE.md#answer-a-complaint",
+                "REGRADE.md#drop-a-faulty-check",
+                "WRITE-A-CHECK.md#from-a-bug-to-a-check",
+                "ADD-A-RULE.md#add-a-rule",
+                "IMPORTING.md#import-your-project",
+                "IMPORTING.md#hand-out-your-own-starter",
+                "IMPORTING.md#hide-a-test",
+                "IMPORTING.md#let-learners-write-only-tests",
+                "PLATFORMS.md#grade-after-each-upload"
+            })
     void aRecipeGivesTheResultThatItShows(String link) throws Exception {
         follow(link, copyOfSamples());
     }

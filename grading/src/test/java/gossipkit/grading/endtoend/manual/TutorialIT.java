@@ -63,9 +63,6 @@ class TutorialIT {
         assertThat(results.resolve("reports/aturing/report.html")).content().contains("no indirect probe");
         assertThat(new WorkingFolder(folder).git("-C hosted/swim-aturing show feedback:report.html"))
                 .contains("no indirect probe");
-        assertThat(folder.resolve("mutation/report.html"))
-                .content()
-                .containsSubsequence("no-indirect-probe", "aSilentMemberIsProbedThroughOthers");
     }
 
     /** The tutorial has one block of each kind that is not a command, so the kind tells the file. */

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
         name = "mutants",
         description = {
             "Run all checks on each mutant: " + MutationPhrases.MUTANT + ".",
-            "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-A-LAB.md."
+            "Or, with --new or --refresh, write mutants: see grading/docs/WRITE-A-CHECK.md."
         },
         exitCodeList = {
             "0:each mutant is killed by the task that it declares, and the reference passes",

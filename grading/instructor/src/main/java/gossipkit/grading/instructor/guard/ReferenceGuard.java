@@ -164,7 +164,8 @@ public final class ReferenceGuard {
     private String hintsOn(List<CheckInfo> failed) {
         StringBuilder hints = new StringBuilder();
         if (failed.stream().anyMatch(check -> check.testName().engine().equals("junit-jupiter"))) {
-            hints.append("If a test passes with JUnit 5, see \"Tests for JUnit 5\" in grading/docs/IMPORTING.md.\n");
+            hints.append(
+                    "If a test passes with JUnit 5, see \"Tests for JUnit 5\" in grading/docs/IMPORTED-LABS.md.\n");
         }
         if (failed.stream().anyMatch(check -> lab.weights().rows(check.id()).isPresent())) {
             hints.append("If only the number of rows is wrong, correct it under byRow.\n");

@@ -48,7 +48,7 @@ class HistoryTest {
         Stream.of("history.json", "mutants.json", "mutation-report.json")
                 .map(folder::resolve)
                 .forEach(Schemas::assertValid);
-        String explained = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
+        String explained = Files.readString(Checkout.path("grading/docs/RESULTS-FILES.md"));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.filter(Files::isRegularFile).map(file -> "`" + file.getFileName() + "`"))
                     .isNotEmpty()

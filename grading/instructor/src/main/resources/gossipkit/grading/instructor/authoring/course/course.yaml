@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.course.schema.json
 # The settings of your course. To change one, delete the "# " before it and edit its value.
 # Then check the course: kit course check --course DIR
-# The kit's page grading/docs/YOUR-COURSE.md explains courses.
+# The kit's page grading/docs/COURSE-YAML.md explains all keys.
 
 # Reports and handouts show the name.
 # name: Distributed Systems

@@ -18,7 +18,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * The rules of GRADEBOOKS.md and SUBMISSIONS.md. It knows no platform, and uses no code of the kit.
+ * The rules of RULES.md. It knows no platform, and uses no code of the kit.
  *
  * @param flags the options of the batch that have no value
  */
