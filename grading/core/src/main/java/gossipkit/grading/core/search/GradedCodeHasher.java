@@ -3,15 +3,12 @@ package gossipkit.grading.core.search;
 import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.SourceOutline;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -26,7 +23,7 @@ public final class GradedCodeHasher {
 
     private final StarterCode starter;
     private final List<Submission.Reader<SubjectSources>> searches = new ArrayList<>();
-    private final Map<ByteBuffer, SourceOutline> outlines = new HashMap<>();
+    private final SourceScanCache scans = new SourceScanCache();
 
     /** @param isBegun false if all graded files are missing, or are the untouched starter */
     public record Summary(String hash, boolean isBegun, boolean isReference) {
@@ -87,9 +84,9 @@ public final class GradedCodeHasher {
         Summary all = new Summary(NONE, false, false);
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                SubjectSources sources = search.read(inventory);
+                SubjectSources sources = search.read(inventory).base(scans);
                 all = all.and(
-                        new Summary(sources.base().codeHash(), !starter.matches(sources), isReference.test(sources)));
+                        new Summary(sources.codeHash(scans), !starter.matches(sources), isReference.test(sources)));
             } catch (Ungradable why) {
                 all = all.and(new Summary(NONE, why.verdict() != Verdict.NOT_FOUND, false));
             }
@@ -98,14 +95,14 @@ public final class GradedCodeHasher {
     }
 
     private SubmissionInventory inventoryOf(String name, SourceTree version) throws IOException, Ungradable {
-        return new SubmissionInventory(name, version, new UnpackLimit(name), outlines);
+        return new SubmissionInventory(name, version, new UnpackLimit(name), scans);
     }
 
     private String hashOf(SubmissionInventory inventory, UnaryOperator<SubjectSources> graded) throws IOException {
         StringBuilder hashes = new StringBuilder();
         for (Submission.Reader<SubjectSources> search : searches) {
             try {
-                hashes.append(graded.apply(search.read(inventory)).codeHash());
+                hashes.append(graded.apply(search.read(inventory)).codeHash(scans));
             } catch (Ungradable reportedIfItIsGraded) {
                 hashes.append(NONE);
             }

@@ -10,7 +10,6 @@ import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SourceOutline;
 import gossipkit.grading.core.submission.SubjectPackage;
-import gossipkit.grading.core.submission.TypeReferences;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +28,10 @@ record LeftOutFiles(SubmissionInventory inventory, WantedClass wanted, SourceFil
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
         LabKind kind = LabKind.of(wanted.lab());
         Set<String> mentioned = new HashSet<>();
-        used.texts().values().forEach(text -> mentioned.addAll(new TypeReferences(text).simple()));
+        used.texts()
+                .values()
+                .forEach(text ->
+                        mentioned.addAll(inventory.scans().references(text).simple()));
         Set<String> handedOut = handedOutWithProject();
         inventory.sources().stream()
                 .filter(file -> !cameWithTheKit(file))

@@ -8,6 +8,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -35,7 +36,8 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
         }
         try {
             SourceTree tree = new FolderTree(lab.id(), handout.root(), mayBeOfLab());
-            return findsOtherCode(new SubmissionInventory(lab.id(), tree, new UnpackLimit(lab.id()), new HashMap<>()));
+            return findsOtherCode(
+                    new SubmissionInventory(lab.id(), tree, new UnpackLimit(lab.id()), new SourceScanCache()));
         } catch (Ungradable why) {
             return why.verdict() == Verdict.AMBIGUOUS;
         } catch (IOException unreadable) {

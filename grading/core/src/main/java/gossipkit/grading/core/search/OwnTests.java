@@ -7,13 +7,13 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public final class OwnTests {
                 || FileKinds.mayBeData(path) && !path.contains(".jav");
         try {
             SourceTree tree = new FolderTree(name, kit.rootOf(lab).resolve(project), wanted);
-            return new TestSearch(new SubmissionInventory(name, tree, new UnpackLimit(name), new HashMap<>()))
+            return new TestSearch(new SubmissionInventory(name, tree, new UnpackLimit(name), new SourceScanCache()))
                     .find(lab);
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);

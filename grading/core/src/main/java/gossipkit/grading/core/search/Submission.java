@@ -4,6 +4,7 @@ import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.Closeable;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,7 +154,8 @@ public record Submission(
         try {
             if (snapshot.isPresent()) {
                 try (OpenTree files = snapshot.get().get()) {
-                    return reader.read(new SubmissionInventory(name, files, new UnpackLimit(name), new HashMap<>()));
+                    return reader.read(
+                            new SubmissionInventory(name, files, new UnpackLimit(name), new SourceScanCache()));
                 }
             }
             for (Path upload : uploads.values()) {

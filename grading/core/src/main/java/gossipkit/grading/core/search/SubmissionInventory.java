@@ -7,15 +7,14 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SourceOutline;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class SubmissionInventory {
     private final UploadOrder order;
     private final UnpackLimit unpackLimit;
     private final UnpackLimit readLimit;
-    private final Map<ByteBuffer, SourceOutline> outlines;
+    private final SourceScanCache scans;
     private final List<SourceFile> sources = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     private final SortedMap<String, SourceTree> data = new TreeMap<>();
@@ -67,16 +66,16 @@ final class SubmissionInventory {
 
     private SubmissionInventory(String name, Map<String, Path> uploads, UnpackLimit unpackLimit)
             throws IOException, Ungradable {
-        this(name, treeOf(name, uploads, unpackLimit), unpackLimit, new HashMap<>());
+        this(name, treeOf(name, uploads, unpackLimit), unpackLimit, new SourceScanCache());
     }
 
-    /** {@code top} holds the files outside archives. The versions of a project share the cache {@code outlines}. */
-    SubmissionInventory(String name, SourceTree top, UnpackLimit unpackLimit, Map<ByteBuffer, SourceOutline> outlines)
+    /** {@code top} holds the files outside archives. The versions of a project share {@code scans}. */
+    SubmissionInventory(String name, SourceTree top, UnpackLimit unpackLimit, SourceScanCache scans)
             throws IOException, Ungradable {
         this.name = name;
         this.unpackLimit = unpackLimit;
         this.readLimit = new UnpackLimit(name);
-        this.outlines = outlines;
+        this.scans = scans;
         this.top = top;
         this.order = new UploadOrder(top);
         add(top, 0);
@@ -112,6 +111,10 @@ final class SubmissionInventory {
 
     String name() {
         return name;
+    }
+
+    SourceScanCache scans() {
+        return scans;
     }
 
     UploadOrder order() {
@@ -232,7 +235,7 @@ final class SubmissionInventory {
         if (outlinedBytes > JAVA_BYTES_MAX) {
             throw new Ungradable(name, readLimit.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
         }
-        return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), _ -> RecentOutlines.of(bytes));
+        return scans.outline(bytes);
     }
 
     /** Drops the {@code KIT_FOLDERS} of a copy of the kit, and the {@code grading} folder of a project's handout. */

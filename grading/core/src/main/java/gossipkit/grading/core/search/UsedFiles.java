@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.TypeIndex;
 import gossipkit.grading.core.submission.TypeReferences;
@@ -32,6 +33,7 @@ final class UsedFiles {
     private final String subject;
     private final TypeIndex<SourceFile> helpers;
     private final UploadOrder order;
+    private final SourceScanCache scans;
     private final SourceFile main;
     private final String topPackage;
     private final SourceReader reader;
@@ -49,6 +51,7 @@ final class UsedFiles {
         this.subject = inventory.name();
         this.helpers = helpers;
         this.order = inventory.order();
+        this.scans = inventory.scans();
         this.main = main;
         this.topPackage = topPackage;
         this.reader = new SourceReader(subject);
@@ -112,7 +115,7 @@ final class UsedFiles {
             notUtf8.add(name);
         }
         texts.put(name, TextFile.decode(bytes));
-        TypeReferences references = new TypeReferences(texts.get(name));
+        TypeReferences references = scans.references(texts.get(name));
         Set<String> needed = helpers.usedBy(file.outline().packageName(), references);
         needed.removeIf(type -> !declared.contains(type) && isNamesake(type, references));
         return needed;

@@ -48,7 +48,7 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         return base(new SourceScanCache());
     }
 
-    SubjectSources base(SourceScanCache scans) {
+    public SubjectSources base(SourceScanCache scans) {
         if (!hasBonus()) {
             return this;
         }
@@ -67,9 +67,13 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
 
     /** A hash of its code. Comments and layout do not change it, so it cannot stand for a report that has line numbers. */
     public String codeHash() {
+        return codeHash(new SourceScanCache());
+    }
+
+    public String codeHash(SourceScanCache scans) {
         SortedMap<String, String> code = new TreeMap<>(files);
         code.keySet().removeIf(file -> file.endsWith("package-info.java"));
-        code.replaceAll((file, text) -> SourceNormalizer.ofJava(text));
+        code.replaceAll((file, text) -> scans.normalised(text));
         return SourceNormalizer.hash(code);
     }
 

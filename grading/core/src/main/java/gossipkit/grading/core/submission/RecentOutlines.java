@@ -1,8 +1,7 @@
-package gossipkit.grading.core.search;
+package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.submission.SourceOutline;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
