@@ -15,11 +15,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The existing version of a lab, from which {@code lab import --update} keeps settings and files. For a first import it
@@ -212,6 +216,24 @@ final class EarlierLab {
     /** The paths that the teacher handed out on purpose, for example with {@code --given}. */
     List<String> published() {
         return imported.texts("published");
+    }
+
+    /**
+     * The names that {@code --hidden} and {@code --exclude} have kept from learners so far. Releases up to 2.0.0 did not
+     * record them, so there they are the private classes and hidden methods that the starter lacks.
+     */
+    List<String> keptBack() throws IOException {
+        if (imported.keys().contains("keptBack")) {
+            return imported.texts("keptBack");
+        }
+        Set<String> wordsOfStarter = files("starter").values().stream()
+                .flatMap(file -> Pattern.compile("\\W+").splitAsStream(TextFile.decode(file)))
+                .collect(Collectors.toSet());
+        Stream<String> classes =
+                roles.keySet().stream().filter(path -> roles.get(path) == FileRole.PRIVATE && path.endsWith(".java"));
+        return Stream.concat(classes, hiddenMembers().stream().filter(name -> name.contains("#")))
+                .filter(name -> !wordsOfStarter.contains(name.replaceAll(".*[/#]|\\.java$", "")))
+                .toList();
     }
 
     /** Whether the teacher has made that path public, with the content that the file has now. */

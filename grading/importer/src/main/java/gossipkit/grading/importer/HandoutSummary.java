@@ -55,9 +55,6 @@ final class HandoutSummary {
                 List.of("lab", "import", draft.yaml().card().texts("id").get(0), folder.root(), "--update"));
         publication.options().solution().ifPresent(path -> words.addAll(List.of("--solution", path)));
         publication.options().starter().ifPresent(path -> words.addAll(List.of("--starter", path)));
-        // Repeat --hidden and --exclude, or the update would hand out the starter's copies of those files.
-        publication.options().hidden().forEach(name -> words.addAll(List.of("--hidden", name)));
-        publication.options().excluded().forEach(name -> words.addAll(List.of("--exclude", name)));
         options.forEach(words::add);
         return "    " + KitCommand.of(words.toArray()) + "\n";
     }
@@ -191,6 +188,7 @@ final class HandoutSummary {
                                                         !roles.cutFrom(test).isEmpty())
                                                 .map(ExerciseSource::path))
                                 .filter(path -> publication.options().hidden().isEmpty()
+                                        && publication.keptBackBefore().isEmpty()
                                         && isReplacedByStarter(path)
                                         && publication.isSameInStarter(path)))
                 + line(

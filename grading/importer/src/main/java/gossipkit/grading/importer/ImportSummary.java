@@ -1,9 +1,11 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.imported.FileRole;
+import gossipkit.grading.core.imported.RowCredit;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.report.text.Columns;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -37,9 +39,20 @@ record ImportSummary(
 
     double starterScore() {
         return checks.checks().stream()
-                .filter(check -> trial.passedByStarter().contains(check.id()))
-                .mapToDouble(check -> PointShares.of(check, checks))
+                .mapToDouble(check -> shareOfStarter(check.id()) * PointShares.of(check, checks))
                 .sum();
+    }
+
+    private double shareOfStarter(String check) {
+        if (trial.passedByStarter().contains(check)) {
+            return 1;
+        }
+        CheckAnswer.Rows rows = trial.rowsOfStarter().getOrDefault(check, new CheckAnswer.Rows(0, 0));
+        return checks.lab()
+                .weights()
+                .rows(check)
+                .map(expected -> (double) RowCredit.earningIn(rows, expected) / expected)
+                .orElse(0.0);
     }
 
     /** Empty unless the untouched starter passes, or nearly does. */

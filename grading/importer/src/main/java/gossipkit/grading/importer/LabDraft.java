@@ -32,8 +32,9 @@ final class LabDraft {
                         .map(id -> ImportedTask.kept(id, found, earlier))
                         .toList()
                 : found;
-        publication = new PublishedFiles(roles, yaml.roles(), options);
+        publication = new PublishedFiles(roles, yaml.roles(), options, earlier.keptBack());
         yaml.imported().put("published", publication.published(earlier));
+        yaml.imported().put("keptBack", publication.keptBack());
         starter = exercise.folder().starterFiles().isNamed() ? publication.starter() : ImportedStarter.of(roles, tasks);
         keptStarter = earlier.starterInsteadOf(starter, exercise.folder().root());
         if (keptStarter.isEmpty()) {

@@ -27,6 +27,7 @@ import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class LabTrial {
     private final Set<String> countedBefore;
     private final SortedMap<String, String> leftOut = new TreeMap<>();
     private final List<String> passedByStarter = new ArrayList<>();
+    private final Map<String, CheckAnswer.Rows> rowsOfStarter = new HashMap<>();
     private final SortedSet<String> missingInStarter = new TreeSet<>();
     private final SortedMap<String, Integer> rows = new TreeMap<>();
 
@@ -79,6 +81,7 @@ public final class LabTrial {
             SortedMap<String, Integer> rows,
             SortedMap<String, String> leftOut,
             List<String> passedByStarter,
+            Map<String, CheckAnswer.Rows> rowsOfStarter,
             SortedSet<String> missingInStarter,
             int limitFactor,
             MutantSearch.Result mutants) {}
@@ -171,6 +174,7 @@ public final class LabTrial {
                 rows,
                 leftOut,
                 passedByStarter,
+                rowsOfStarter,
                 missingInStarter,
                 limitFactor(),
                 new MutantSearch(runner, reference, checks, seeds).run(progress));
@@ -270,8 +274,9 @@ public final class LabTrial {
         try {
             LinkedSubject starter = runner.link(runner.subjects().compile(handedIn("the starter", lab, folder)));
             for (CheckInfo check : checks.keySet()) {
-                Ending ending = runner.run(starter, check, 1, CallLimits.times(limitFactor()))
-                        .ending();
+                CheckAnswer answer = runner.run(starter, check, 1, CallLimits.times(limitFactor()));
+                rowsOfStarter.put(check.id(), answer.rows());
+                Ending ending = answer.ending();
                 if (ending.kind() == Kind.NOT_COMPILED) {
                     missingInStarter.add(ending.message());
                 } else if (ending.kind() == Kind.PASSED) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides where an imported lab stores the files that learners get: in its project folder or in its starter. A file
@@ -25,8 +26,10 @@ import java.util.function.Predicate;
  *
  * @param java the roles of the Java files, with what is cut from them
  * @param roles the role of each file that has one, Java or not, by the file's path
+ * @param keptBackBefore the names that options of earlier imports have kept from learners
  */
-record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, ImportOptions options) {
+record PublishedFiles(
+        SourceRoles java, SortedMap<String, FileRole> roles, ImportOptions options, List<String> keptBackBefore) {
 
     private ExerciseFolder folder() {
         return java.exercise().folder();
@@ -87,6 +90,18 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
                 .toList();
     }
 
+    /** The names for a later update to keep back, since the teacher's starter may still have these files and tests. */
+    List<String> keptBack() {
+        return Stream.of(
+                        keptBackBefore.stream(),
+                        options.hidden().stream(),
+                        options.excluded().stream().filter(folder()::has))
+                .flatMap(names -> names)
+                .filter(name -> options.published().noneMatch(name::equals))
+                .distinct()
+                .toList();
+    }
+
     /** The starter that {@code --starter} names, without the files that the project stores or an option hides. */
     ImportedStarter starter() throws IOException {
         Map<Path, List<String>> originals = new HashMap<>();
@@ -116,7 +131,10 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
                                     && ExerciseFolder.liesIn(PathOrder.nameIn(folder().root(), file), name);
             boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
                     || options.hidden().stream().anyMatch(namesIt)
-                            && paths.stream().allMatch(this::isSameInStarter);
+                            && paths.stream().allMatch(this::isSameInStarter)
+                    || keptBackBefore.stream().anyMatch(namesIt)
+                            && options.published().noneMatch(namesIt)
+                            && paths.stream().allMatch(this::staysBack);
             if (!isKeptBack && paths.stream().noneMatch(path -> projectFileWins(path, file, target))) {
                 Optional<ExerciseSource> test =
                         paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
@@ -128,6 +146,11 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
             }
         }
         return new ImportedStarter(files, ImportedStarter.Origin.NAMED);
+    }
+
+    /** A starter's own version of a hidden file is meant for learners. */
+    private boolean staysBack(String path) {
+        return roles.get(path) == FileRole.UNUSED || roles.get(path) == FileRole.PRIVATE && isSameInStarter(path);
     }
 
     /** Whether the project's file replaces the starter's copy, as when the only copy holds a hidden test. */
@@ -144,11 +167,17 @@ record PublishedFiles(SourceRoles java, SortedMap<String, FileRole> roles, Impor
     }
 
     private List<String> hiddenByOption(ExerciseSource test) {
+        List<String> hidden = java.cutFrom(test);
         return test.members().tokens().keySet().stream()
-                .filter(member -> options.hidden().stream()
-                        .anyMatch(name ->
-                                name.contains("#") && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
+                .filter(member -> isAmong(member, options.hidden())
+                        || isAmong(member, keptBackBefore)
+                                && (isAmong(member, hidden) || roles.get(test.path()) == FileRole.PRIVATE))
                 .toList();
+    }
+
+    private static boolean isAmong(String member, List<String> names) {
+        return names.stream()
+                .anyMatch(name -> name.contains("#") && ("." + member).endsWith("." + name.replaceAll("[#$]", ".")));
     }
 
     /** Returns the starter's copy of a test. Each of {@code members} is cut, unless it differs from the solution's. */

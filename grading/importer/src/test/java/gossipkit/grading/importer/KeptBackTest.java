@@ -284,4 +284,52 @@ class KeptBackTest {
                 .contains("yours", "Why?")
                 .doesNotContain("907");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --hidden TollTest#bus --hidden VanTest --exclude answers.txt | true
+        --hidden TollTest#bus --exclude VanTest --hidden answers.txt | true
+        --hidden TollTest#bus --hidden VanTest                       | false
+        """)
+    void whatAnOptionKeptBackStaysBackIfTheStarterIsNamedAgain(String options, boolean isRecorded) throws IOException {
+        String bus = "@Test void bus() { Toll.of(907); }";
+        String van = "class VanTest { @org.junit.jupiter.api.Test void van() { Toll.of(907); } }";
+        SampleExercise exercise = withStarter(bus, bus)
+                .with("in/test/VanTest.java", van)
+                .with("start/test/VanTest.java", van)
+                .with("start/answers.txt", isRecorded ? "907" : "");
+        Path first = exercise.draft("--starter start " + options);
+        Path lab = Files.move(
+                first, Files.createDirectories(folder.resolve("course/labs")).resolve("own"));
+        if (!isRecorded) {
+            Path card = lab.resolve("lab.yaml");
+            Files.writeString(card, Files.readString(card).replaceFirst(" *keptBack:.*\\n( *- .*\\n)*", ""));
+        }
+
+        assertThat(publicText(exercise.draft("--starter start")))
+                .contains("car()")
+                .doesNotContain("907");
+        assertThat(publicText(exercise.draft("--starter start --visible TollTest#bus")))
+                .contains("bus()");
+    }
+
+    @Test
+    void theStartersScoreCountsTheRowsThatItPasses() throws IOException {
+        SampleExercise exercise = new SampleExercise(folder)
+                .with("in/src/Toll.java", TOLL)
+                .with("start/src/Toll.java", BEGUN)
+                .with("in/test/TollTest.java", """
+                        class TollTest {
+                            @org.junit.jupiter.params.ParameterizedTest
+                            @org.junit.jupiter.params.provider.ValueSource(ints = {0, 1})
+                            void each(int axles) { assert Toll.of(axles) == 907 * axles; }
+                        }
+                        """);
+        assertThat(exercise.importWith(exercise.options("--starter start"))).contains("the starter 0.0");
+        Path card = folder.resolve("course/labs/own/lab.yaml");
+        Files.writeString(card, Files.readString(card).replaceFirst("( *)weights:", "$1byRow: {each: 2}\n$0"));
+
+        assertThat(exercise.updateWith(SampleExercise.DEFAULTS))
+                .contains("the starter 50.0", "Warning: the untouched starter gets 50.0 points");
+    }
 }

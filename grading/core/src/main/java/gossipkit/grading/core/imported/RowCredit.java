@@ -11,7 +11,7 @@ import java.util.Optional;
  * Gives partial credit to a parameterised check whose rows each earn points. Rows may come from the submission, as the
  * constants of an enum do, so lab.yaml says how many there must be.
  */
-final class RowCredit {
+public final class RowCredit {
 
     private RowCredit() {}
 
@@ -24,13 +24,17 @@ final class RowCredit {
         int expected = expectedRows.get();
         Diagnosis why = found.orElseGet(() -> new Diagnosis(
                 Outcome.FAILED, Failure.of("the test has the wrong number of rows"), "rows", Optional.empty()));
-        // If all rows have passed, the code around them has failed, and no row earns points.
-        int earning = rows.ended() > expected || rows.passed() == expected ? 0 : rows.passed();
+        int earning = earningIn(rows, expected);
         String note = "rows that count: " + earning + " of " + expected
                 + (rows.ended() == expected
                         ? ""
                         : " (" + rows.ended() + " ran, but byRow in lab.yaml expects " + expected + ")");
         return Optional.of(
                 new Diagnosis(why.outcome(), why.failure().withNote(note).withRows(earning), why.kind(), why.fault()));
+    }
+
+    /** How many rows of a failed check earn points. If all have passed, the code around them has failed, and none does. */
+    public static int earningIn(Rows rows, int expected) {
+        return rows.ended() > expected || rows.passed() == expected ? 0 : rows.passed();
     }
 }
