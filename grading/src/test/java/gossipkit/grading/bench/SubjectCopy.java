@@ -1,10 +1,15 @@
 package gossipkit.grading.bench;
 
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Copies of subjects, as submissions. */
@@ -13,6 +18,13 @@ final class SubjectCopy {
     private static final Subjects SUBJECTS = new Subjects();
 
     private SubjectCopy() {}
+
+    /** The arguments that name swim's mutants, without those of the bonus. */
+    static List<String> mutantsOfSwim() {
+        return KnownMutants.ofGradedTasks(Swim.LAB, new KnownMutants(KitFolder.find()).list()).stream()
+                .map(KnownMutant::argument)
+                .toList();
+    }
 
     /** Writes the sources of a subject into a new folder, and returns it. */
     static Path submission(String subject, Path folder) throws IOException, Ungradable {
