@@ -1,5 +1,6 @@
 package gossipkit.mutants;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -40,5 +41,26 @@ public record MutantDiff(MutantHeader header, List<FilePatch> patches) {
      */
     public SortedMap<String, String> apply(SortedMap<String, String> reference) {
         return FilePatch.applyAll(patches, reference);
+    }
+
+    /**
+     * As {@link #apply}, but the lines around a change may differ, as they do in a reference that a course has edited.
+     *
+     * @throws BrokenMutant if a change has no sure place there
+     */
+    public SortedMap<String, String> applyToEdited(SortedMap<String, String> reference) {
+        try {
+            return apply(reference);
+        } catch (BrokenMutant exactly) {
+            List<FilePatch> refitted = new ArrayList<>();
+            for (FilePatch patch : patches) {
+                FileRefit refit = new FileRefit(patch, reference.get(patch.file()));
+                if (!refit.misfits().isEmpty()) {
+                    throw exactly;
+                }
+                refitted.add(FilePatch.parse(refit.text()));
+            }
+            return FilePatch.applyAll(refitted, reference);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +36,18 @@ class RefitTest {
         assertThat(changed.misfits()).isEmpty();
         assertThat(changed.text()).contains(" int leaving() {\n-        counter.add(2);\n+        counter.add(3);\n");
         assertThat(changed.mutated().get(FILE)).contains("int leaving() {\n        counter.add(3);");
+    }
+
+    @Test
+    void aMutantFitsAnEditedReferenceUnlessItsOwnLinesHaveChanged() {
+        MutantDiff diff = MutantDiff.parse(ID, Fixtures.diff(ID));
+        TreeMap<String, String> reference = Fixtures.reference();
+        reference.compute(FILE, (name, text) -> text.replace("int leave() {", "int leave() {\n        guard();"));
+
+        assertThat(diff.applyToEdited(reference).get(FILE)).contains("guard();\n        counter.add(3);");
+
+        reference.compute(FILE, (name, text) -> text.replace("counter.add(2);", "counter.addTwo();"));
+        assertThatExceptionOfType(BrokenMutant.class).isThrownBy(() -> diff.applyToEdited(reference));
     }
 
     @Test

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -63,7 +64,9 @@ public final class KitMutants implements MutantModule {
     @Override
     public SortedMap<String, String> sources(KnownMutant mutant, Path solution) throws IOException {
         try {
-            return diffOf(mutant).apply(Sources.read(solution));
+            return ActiveCourse.changesReference(mutant.lab().id())
+                    ? diffOf(mutant).applyToEdited(Sources.read(solution))
+                    : diffOf(mutant).apply(Sources.read(solution));
         } catch (BrokenMutant e) {
             throw MutantCatalogue.broken(mutant.id(), e);
         }

@@ -61,7 +61,7 @@ final class MisfitSearch {
     private boolean fits(MutantDiff diff, IncrementalCompiler incremental) {
         try {
             SubjectSources mutant =
-                    new SubjectSources(diff.header().id(), reference.lab(), diff.apply(reference.files()));
+                    new SubjectSources(diff.header().id(), reference.lab(), diff.applyToEdited(reference.files()));
             if (incremental.compile(mutant).isEmpty()) {
                 compiler.compile(mutant);
             }

@@ -39,7 +39,7 @@ public record PitFindings(
         if (variantsPending) {
             return "not finished";
         }
-        return variants.isEmpty() ? "no variants" : ofVariants().text();
+        return variants.isEmpty() ? "no variant counts" : ofVariants().text();
     }
 
     /** The reference's score, its survivors that have no exclusion, and what the score leaves out. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("weekly")
 class AddedRulesKitTest {
 
-    private static final String RULE = "add ignores the empty text";
+    private static final String RULE = "`add` ignores the empty text";
     private static final String CHECK = "one_replica.the-empty-text-is-ignored";
     private static final String CONTRADICTED =
             "one_replica.an-empty-text-is-an-element, one_replica.any-edits-of-one-replica,"
@@ -206,7 +206,7 @@ class AddedRulesKitTest {
 
     @Test
     void aContradictedCheckIsNamedWithTheLineThatDropsIt() throws Exception {
-        write("course/course.yaml", "labs: {sets: {addedRules: {X1: " + RULE + "}}}");
+        write("course/course.yaml", "labs: {sets: {addedRules: {X1: '" + RULE + "'}}}");
 
         assertThat(kit(2, "course check")).contains("dropChecks: [" + CONTRADICTED + "]");
     }
@@ -231,7 +231,7 @@ class AddedRulesKitTest {
     private void settings(String more) {
         write(
                 "course/course.yaml",
-                "labs: {sets: {" + more + "addedRules: {X1: " + RULE + "}, dropChecks: [" + CONTRADICTED + "]}}");
+                "labs: {sets: {" + more + "addedRules: {X1: '" + RULE + "'}, dropChecks: [" + CONTRADICTED + "]}}");
     }
 
     private void handIn(String learner, String name, String text) {

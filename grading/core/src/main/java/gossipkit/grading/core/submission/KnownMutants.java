@@ -110,14 +110,19 @@ public final class KnownMutants {
     /** @throws UsageError if there is no mutant with that id */
     public KnownMutant known(String id) {
         List<KnownMutant> all = list();
-        return all.stream().filter(mutant -> mutant.id().equals(id)).findFirst().orElseThrow(() -> {
-            if (module().list().stream().map(KnownMutant::id).anyMatch(id::equals)) {
-                return new UsageError(
-                        "the mutant " + id + " is left out, because it does not fit your course's reference");
-            }
-            List<String> ids = all.stream().map(KnownMutant::id).toList();
-            return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, ids));
-        });
+        return all.stream()
+                .filter(mutant -> mutant.id().equals(id))
+                .findFirst()
+                .orElseThrow(
+                        () -> noSuchMutant(id, all.stream().map(KnownMutant::id).toList()));
+    }
+
+    /** The error for an id that is not among those {@code choices}. */
+    public UsageError noSuchMutant(String id, List<String> choices) {
+        if (module().list().stream().anyMatch(mutant -> mutant.id().equals(id) && isMisfit(mutant.lab(), id))) {
+            return new UsageError("the mutant " + id + " is left out, because it does not fit your course's reference");
+        }
+        return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, choices));
     }
 
     /** As {@link #sources}, but with a bonus only if the mistake is there. */

@@ -105,6 +105,9 @@ final class MutantsCommand extends Subcommand {
         for (Lab one : lab.allWhole()) {
             List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
             if (refresh && !Files.isDirectory(equipment.kit().diffs(one))) {
+                if (lab.allWhole().size() == 1) {
+                    terminal.println("your course has no diffs of " + one + " to refresh");
+                }
                 continue;
             }
             if (refresh) {
@@ -188,7 +191,7 @@ final class MutantsCommand extends Subcommand {
     private List<KnownMutant> chosen(List<KnownMutant> all) {
         List<String> ids = all.stream().map(KnownMutant::id).toList();
         only.stream().filter(id -> !ids.contains(id)).findFirst().ifPresent(id -> {
-            throw new UsageError("no mutant \"" + id + "\"; choose from " + String.join(", ", ids));
+            throw equipment.subjects().mutants().noSuchMutant(id, ids);
         });
         return all.stream()
                 .filter(mutant -> only.isEmpty() || only.contains(mutant.id()))

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** States the rules that a course adds in a lab's instructions, in one language. */
 record AddedRuleNotices(String statement, String needed, String onlyHidden, String inPassSentence) {
+
+    private static final String NAME_AS_CODE = "`[\\w.()]+`";
 
     static final AddedRuleNotices ENGLISH = new AddedRuleNotices(
             "**Added rule %s:** %s",
@@ -65,7 +68,14 @@ record AddedRuleNotices(String statement, String needed, String onlyHidden, Stri
 
     private String stated(Rule rule) {
         String sentence = rule.sentence().matches(".*[.!?]") ? rule.sentence() : rule.sentence() + ".";
-        return statement.formatted(rule.id(), MarkdownText.escape(sentence));
+        return statement.formatted(rule.id(), asMarkdown(sentence));
+    }
+
+    /** A name in backticks is shown as code, and all else as it is written. */
+    private static String asMarkdown(String sentence) {
+        return Stream.of(sentence.splitWithDelimiters(NAME_AS_CODE, 0))
+                .map(part -> part.matches(NAME_AS_CODE) ? part : MarkdownText.escape(part))
+                .collect(Collectors.joining());
     }
 
     private static List<Item> tasksOf(List<CheckInfo> checks) {
