@@ -155,7 +155,7 @@ record ImportSummary(
             }
             case GIVEN ->
                 roles.exercise().hasLogic(source) && !roles.exercise().folder().isSameInStarter(source)
-                        ? "the file, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
+                        ? "the file, WITH ITS LOGIC (to let learners write it: --class " + source.name() + ")"
                         : "the file";
             case TESTS -> isCut ? "the file without its hidden parts" : "the file";
             default -> "nothing";

@@ -89,7 +89,7 @@ class ReturnTest {
         assertThat(teacher.git("-C hosted/ada branch")).doesNotContain("feedback");
 
         teacher.kit(0, "return grades");
-        teacher.kit(0, COLLECT);
+        assertThat(teacher.kit(0, COLLECT)).contains("0 changed, 2 unchanged");
         teacher.kit(0, BATCH);
 
         assertThat(folder.resolve("grades/final.csv")).hasContent(marks);

@@ -85,6 +85,9 @@ class TestsOnlyLabTest {
         Programs.require("git");
         write("begun/src/main/java/bus/Fare.java", FARE);
         kit(0, "lab import fare in --tests-only --starter begun");
+        Path card = folder.resolve("course/labs/fare/lab.yaml");
+        assertThat(card).content().contains("points: 100");
+        Files.writeString(card, Files.readString(card).replace("points: 100", "points: 20"));
         assertThat(kit(0, "verify --quick --lab fare")).contains("your tests get 100");
         kit(0, "handout handout --lab fare");
         solveHandout();

@@ -63,7 +63,7 @@ class UntouchedStarterTest {
         String screen = kit(0, "batch class --lab years --no-mutants --jobs 1 --out grades");
 
         assertThat(screen)
-                .contains("1 learner has handed in the untouched starter", "no notices")
+                .contains("1 learner has only the untouched starter", "no notices")
                 .doesNotContain("adjusted for");
         assertThat(folder.resolve("grades/final.csv"))
                 .content()

@@ -70,7 +70,7 @@ record MarksSummary(
         long starters = countWritten(Mark.Rule.STARTER);
         if (starters > 0) {
             lines.add(Plural.counted(starters, "learner has", "learners have")
-                    + " handed in the untouched starter, which counts as 0");
+                    + " only the untouched starter, which counts as 0");
         }
         long locked = count(result -> result.is(MarkOmission.Kind.LOCKED));
         if (locked > 0) {
@@ -150,7 +150,10 @@ record MarksSummary(
         String place = column.map(MarkColumn::toString).orElse(MarkExport.MARKS + ", out of 100");
         return Plural.counted(written.size(), "mark", "marks") + " written to " + Harmless.part(place, LINE_CHARS_MAX)
                 + (zeros == 0 ? "" : "; " + Plural.counted(zeros, "is", "are") + " 0")
-                + (unchanged == 0 ? "" : "; " + Plural.counted(unchanged, "is", "are") + " on the platform already")
+                + (unchanged == 0
+                        ? ""
+                        : "; " + Plural.counted(unchanged, "is", "are")
+                                + " on the platform already, and left out of the upload")
                 + (withoutSubmission == 0
                         ? ""
                         : "; " + Plural.counted(withoutSubmission, "is", "are")

@@ -24,6 +24,12 @@ public record DueTime(Optional<Deadline> deadline, LatePolicy policy, Optional<L
         return lateDays(local(time));
     }
 
+    /** Whether these learners have longer than the course's deadline. */
+    public boolean isExtended() {
+        return deadline.isPresent()
+                && lastMinute.filter(deadline.get().lastMinute()::isBefore).isPresent();
+    }
+
     /** The first moment at which work is late. */
     public Instant end() {
         return endOfDay(0);

@@ -90,7 +90,9 @@ record BlindSpots(OpenClone open) {
                     : Optional.empty();
         }
         return due.lastMinute().isPresent() && lastLook().isBefore(due.end())
-                ? notice("the last look, at " + due.text(lastLook()) + ", was before the due time", "run collect again")
+                ? notice(
+                        "the last look, at " + due.text(lastLook()) + ", was before the due time",
+                        "run collect again after the due time")
                 : Optional.empty();
     }
 

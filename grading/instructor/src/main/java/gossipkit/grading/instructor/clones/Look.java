@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,17 @@ public record Look(
     /** Whether both differ only in their times. */
     public boolean sawSameAs(Look other) {
         return during(other.first, other.last).equals(other);
+    }
+
+    /** Whether both differ only in their times, and in the branch to which the kit itself pushes. */
+    public boolean sawSameWorkAs(Look other) {
+        return withoutFeedback().sawSameAs(other.withoutFeedback());
+    }
+
+    private Look withoutFeedback() {
+        SortedMap<String, String> others = new TreeMap<>(branches);
+        others.remove(FEEDBACK);
+        return new Look(first, last, defaultBranch, others, tags);
     }
 
     Look during(Instant from, Instant to) {

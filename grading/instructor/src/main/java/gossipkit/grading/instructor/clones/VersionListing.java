@@ -121,7 +121,8 @@ final class VersionListing {
     private void addLast(Commit tip, Instant end, boolean hasRivals) throws IOException {
         long day = timeline.dayOf(tip);
         String reason = "the last one"
-                + (day > 0 ? " of late day " + day : due.lastMinute().isPresent() ? " in time" : "");
+                + (day > 0 ? " of late day " + day : due.lastMinute().isPresent() ? " in time" : "")
+                + (due.isExtended() ? " with your extension" : "");
         boolean isLast = clone.git()
                 .lastWhere(
                         clone.tips().headsFrom(end),

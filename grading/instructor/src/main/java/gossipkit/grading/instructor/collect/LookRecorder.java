@@ -53,7 +53,8 @@ record LookRecorder(CollectedFolder folder, SharedRepository shared, Fetcher fet
         if (before.isEmpty()) {
             return Outcome.Fetched.NEW;
         }
-        return after.looks().size() > record.looks().size() ? Outcome.Fetched.CHANGED : Outcome.Fetched.UNCHANGED;
+        boolean isSame = !record.looks().isEmpty() && record.looks().getLast().sawSameWorkAs(look);
+        return isSame ? Outcome.Fetched.UNCHANGED : Outcome.Fetched.CHANGED;
     }
 
     private Look fetch(RepositoryFolder place, RemoteUrl url, boolean hasRecord) throws GitFailure, IOException {

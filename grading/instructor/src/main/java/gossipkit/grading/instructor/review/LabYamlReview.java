@@ -69,7 +69,8 @@ final class LabYamlReview {
     private void reviewPart(Part part) {
         String section = part.equals(lab.exercise()) ? "\nexercise:" : "\nbonus:";
         BigDecimal stated = TaskPoints.sum(part.statedPoints().values().stream());
-        if (!stated.equals(TaskPoints.ALL)) {
+        // The pages of other labs quote the points, which scaling would change.
+        if (!lab.isImported() && !stated.equals(TaskPoints.ALL)) {
             flaws.add(card.flaw("the tasks have " + stated + " points, not " + TaskPoints.ALL, section, " items:"));
         }
         for (Item item : part.items()) {

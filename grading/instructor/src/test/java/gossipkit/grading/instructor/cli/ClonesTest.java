@@ -79,6 +79,7 @@ class ClonesTest extends ClonesFixture {
         assertThat(marks()).containsExactly("60.0", "", "0.0");
         assertThat(mark(STRICT, adjust("name,days,until\nann,,2027-03-02\nbob,1,\n")))
                 .contains("no notices");
+        assertThat(noteOn("ann")).contains("the last one in time with your extension");
         assertThat(marks()).containsExactly("90.0", "80.0", "0.0");
     }
 

@@ -55,7 +55,7 @@ class FinalPassTest {
                 .contains("1 score without a pass counts as 69.0", "no notices")
                 .doesNotContain("adjusted for");
         assertThat(desk.run(Work.CODE, Score.of(Points.ZERO, "nothing").withStarter(true)))
-                .contains("1 learner has handed in the untouched starter", "no notices");
+                .contains("1 learner has only the untouched starter", "no notices");
         assertThat(desk.run(0)).contains("0 points for Emmy");
         assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.ZERO);
     }
