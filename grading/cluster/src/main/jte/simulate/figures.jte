@@ -1,3 +1,4 @@
+@import gossipkit.grading.cluster.output.Statistic
 @import gossipkit.grading.cluster.output.StatisticGroup
 @import java.util.List
 
@@ -17,5 +18,5 @@
 </table>
 @endfor
 </div>
-<p class="soft">"not yet" means that the run ended first, and "skipped" that a crash reached a later stage without this one. The wait for all to agree or know also ends at the next crash, leave, restart or heal.</p>
+<p class="soft">${Statistic.NOT_YET_NOTE} ${Statistic.SKIPPED_NOTE} The wait for all to agree or know also ends at the next crash, leave, restart or heal.</p>
 </section>

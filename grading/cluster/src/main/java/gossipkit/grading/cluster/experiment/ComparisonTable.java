@@ -141,10 +141,10 @@ public record ComparisonTable(Optional<String> key, List<Candidate> candidates, 
             notes.add("A run with several crashes counts its median crash.");
         }
         if (hasWord(Statistic.NOT_YET)) {
-            notes.add("\"" + Statistic.NOT_YET + "\" means that the run ended first.");
+            notes.add(Statistic.NOT_YET_NOTE);
         }
         if (hasWord(Statistic.SKIPPED)) {
-            notes.add("\"" + Statistic.SKIPPED + "\" means that a crash reached a later stage without this one.");
+            notes.add(Statistic.SKIPPED_NOTE);
         }
         if (lines.stream().anyMatch(line -> !line.heading().isEmpty())) {
             notes.addAll(notesOnDrills());

@@ -26,8 +26,13 @@ public record Statistic(
     /** The run ended first. */
     public static final String NOT_YET = "not yet";
 
-    /** A crash reached a later stage of its detection without this one. */
+    public static final String NOT_YET_NOTE = "\"" + NOT_YET + "\" means that the run ended first.";
+
+    /** A stage of a crash's detection was left out. */
     public static final String SKIPPED = "skipped";
+
+    public static final String SKIPPED_NOTE =
+            "\"" + SKIPPED + "\" means that a crash reached a later stage without this one.";
 
     /** A member started again before its crash reached this stage. */
     public static final String RESTARTED = "restarted";
