@@ -57,7 +57,7 @@ public final class GradedCodeHasher {
 
     public String hashOf(String name, SourceTree version) throws IOException {
         try {
-            return hashOf(inventoryOf(name, version), SubjectSources::base);
+            return hashOf(inventoryOf(name, version), sources -> sources.base(scans));
         } catch (Ungradable reportedIfItIsGraded) {
             return NONE;
         }

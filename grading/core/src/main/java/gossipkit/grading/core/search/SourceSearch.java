@@ -66,7 +66,11 @@ final class SourceSearch {
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
         SortedMap<String, String> files = new TreeMap<>(used.texts());
-        List<String> remarks = new ArrayList<>(LabKind.of(wanted.lab()).remarksOnMove(files));
+        List<String> remarks = new ArrayList<>();
+        if (inventory.sources().stream()
+                .anyMatch(file -> file.outline().packageName().isEmpty())) {
+            remarks.addAll(LabKind.of(wanted.lab()).remarksOnMove(files));
+        }
         remarks.addAll(addChangedCopies(wanted, used, files));
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
         return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));

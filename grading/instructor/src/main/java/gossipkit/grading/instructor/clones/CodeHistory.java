@@ -33,6 +33,7 @@ final class CodeHistory {
     private final GitHistory git;
     private final LabCode code;
     private final Map<ObjectId, Summary> byTree = new HashMap<>();
+    private final Map<ObjectId, String> hashByTree = new HashMap<>();
     private final Map<ObjectId, String> absentByTree = new HashMap<>();
     private final Map<Commit, Commit> origins = new HashMap<>();
     private final Set<ObjectId> parsed = new HashSet<>();
@@ -67,8 +68,24 @@ final class CodeHistory {
         return code.hasher().summaryOf(commit.id().name(), files, code.isReference());
     }
 
+    /** Most commits are only compared with others, which needs no comparison with the starter and the reference. */
     String codeOf(Commit commit) throws IOException {
-        return summaryOf(commit).hash();
+        if (!hashByTree.containsKey(commit.tree())) {
+            String hash = byTree.containsKey(commit.tree()) ? GradedCodeHasher.NONE : hashOutsideJars(commit);
+            hashByTree.put(
+                    commit.tree(),
+                    hash.equals(GradedCodeHasher.NONE) ? summaryOf(commit).hash() : hash);
+        }
+        return hashByTree.get(commit.tree());
+    }
+
+    private String hashOutsideJars(Commit commit) throws IOException {
+        try {
+            CommitTree files = new CommitTree(commit.tree(), git.treeOf(commit), /* withJars= */ false);
+            return code.hasher().hashOf(commit.id().name(), files);
+        } catch (UnusableException.TooLarge reportedIfItIsGraded) {
+            return GradedCodeHasher.NONE;
+        }
     }
 
     /** Commits in which the kit finds no code can still differ: one may lack the class, and another have two. */
