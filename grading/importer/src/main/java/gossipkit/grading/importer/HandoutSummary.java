@@ -187,8 +187,7 @@ final class HandoutSummary {
                                                 .filter(test ->
                                                         !roles.cutFrom(test).isEmpty())
                                                 .map(ExerciseSource::path))
-                                .filter(path -> publication.options().hidden().isEmpty()
-                                        && publication.keptBackBefore().isEmpty()
+                                .filter(path -> !publication.cutsStartersCopyOf(path)
                                         && isReplacedByStarter(path)
                                         && publication.isSameInStarter(path)))
                 + line(

@@ -166,6 +166,11 @@ record PublishedFiles(
                 && (target.equals(path) || hasVersionFolders && target.equals(StarterFolder.withoutVersion(path)));
     }
 
+    /** Whether an option, now or earlier, takes tests out of the starter's copy of that file. */
+    boolean cutsStartersCopyOf(String path) {
+        return sourceAt(path).filter(test -> !hiddenByOption(test).isEmpty()).isPresent();
+    }
+
     private List<String> hiddenByOption(ExerciseSource test) {
         List<String> hidden = java.cutFrom(test);
         return test.members().tokens().keySet().stream()

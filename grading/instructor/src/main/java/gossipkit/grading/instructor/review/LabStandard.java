@@ -19,7 +19,7 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
         return lab.isImported() ? new ImportedStandard(lab) : new WrittenStandard(lab);
     }
 
-    /** Filters a problem with rules, hints, mutants or variants: empty for an imported lab, which may lack them. */
+    /** Filters a problem with rules, hints, points, mutants or variants: empty for an imported lab, which is freer. */
     <T> Optional<T> unlessOptional(T problem);
 
     /** What is wrong with the task, given its numbers of visible and hidden classes of checks. */

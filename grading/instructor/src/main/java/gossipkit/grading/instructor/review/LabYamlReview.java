@@ -69,9 +69,11 @@ final class LabYamlReview {
     private void reviewPart(Part part) {
         String section = part.equals(lab.exercise()) ? "\nexercise:" : "\nbonus:";
         BigDecimal stated = TaskPoints.sum(part.statedPoints().values().stream());
-        // The pages of other labs quote the points, which scaling would change.
-        if (!lab.isImported() && !stated.equals(TaskPoints.ALL)) {
-            flaws.add(card.flaw("the tasks have " + stated + " points, not " + TaskPoints.ALL, section, " items:"));
+        if (!stated.equals(TaskPoints.ALL)) {
+            // Scaling does no harm where no page quotes the points.
+            LabStandard.of(lab)
+                    .unlessOptional("the tasks have " + stated + " points, not " + TaskPoints.ALL)
+                    .ifPresent(what -> flaws.add(card.flaw(what, section, " items:")));
         }
         for (Item item : part.items()) {
             boolean hasEssential = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));
