@@ -129,13 +129,7 @@ record PublishedFiles(
                             || ExerciseFolder.liesIn(entry.getKey(), name)
                             || file.startsWith(folder().root())
                                     && ExerciseFolder.liesIn(PathOrder.nameIn(folder().root(), file), name);
-            boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
-                    || options.hidden().stream().anyMatch(namesIt)
-                            && paths.stream().allMatch(this::isSameInStarter)
-                    || keptBackBefore.stream().anyMatch(namesIt)
-                            && options.published().noneMatch(namesIt)
-                            && paths.stream().allMatch(this::staysBack);
-            if (!isKeptBack && paths.stream().noneMatch(path -> projectFileWins(path, file, target))) {
+            if (!isKeptBack(namesIt, paths) && paths.stream().noneMatch(path -> projectFileWins(path, file, target))) {
                 Optional<ExerciseSource> test =
                         paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
                 files.put(
@@ -146,6 +140,15 @@ record PublishedFiles(
             }
         }
         return new ImportedStarter(files, ImportedStarter.Origin.NAMED);
+    }
+
+    /** Whether an option, now or earlier, withholds the starter's file that is a copy of those paths. */
+    private boolean isKeptBack(Predicate<String> namesIt, List<String> paths) {
+        return options.excluded().stream().anyMatch(namesIt)
+                || options.hidden().stream().anyMatch(namesIt) && paths.stream().allMatch(this::isSameInStarter)
+                || keptBackBefore.stream().anyMatch(namesIt)
+                        && options.published().noneMatch(namesIt)
+                        && paths.stream().allMatch(this::staysBack);
     }
 
     /** A starter's own version of a hidden file is meant for learners. */

@@ -125,7 +125,7 @@ class UntouchedStarterTest {
         clone.git("add .");
         clone.run(
                 0,
-                List.of(("env GIT_COMMITTER_DATE=" + time + " git -c user.name=A -c user.email=a@uni.example"
+                List.of(("env GIT_COMMITTER_DATE=" + time + " git -c user.name=ada -c user.email=ada@uni.example"
                                 + " -c commit.gpgsign=false commit -m Work")
                         .split(" ")));
     }
