@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.SourceMembers;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.FileRole;
 import gossipkit.grading.core.imported.StarterFolder;
@@ -15,14 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -220,20 +218,33 @@ final class EarlierLab {
 
     /**
      * The names that {@code --hidden} and {@code --exclude} have kept from learners so far. Releases up to 2.0.0 did not
-     * record them, so there they are the private classes and hidden methods that the starter lacks.
+     * record them, so there they are the private classes and hidden methods that the starter does not declare.
      */
     List<String> keptBack() throws IOException {
         if (imported.keys().contains("keptBack")) {
             return imported.texts("keptBack");
         }
-        Set<String> wordsOfStarter = files("starter").values().stream()
-                .flatMap(file -> Pattern.compile("\\W+").splitAsStream(TextFile.decode(file)))
-                .collect(Collectors.toSet());
+        List<String> declared = declaredInStarter();
         Stream<String> classes =
                 roles.keySet().stream().filter(path -> roles.get(path) == FileRole.PRIVATE && path.endsWith(".java"));
         return Stream.concat(classes, hiddenMembers().stream().filter(name -> name.contains("#")))
-                .filter(name -> !wordsOfStarter.contains(name.replaceAll(".*[/#]|\\.java$", "")))
+                .filter(name -> declared.stream().noneMatch(one -> one.endsWith("." + withoutPackage(name))))
                 .toList();
+    }
+
+    /** The full names of the starter's types and members, each with a leading dot. */
+    private List<String> declaredInStarter() throws IOException {
+        return files("starter").entrySet().stream()
+                .filter(file -> file.getKey().endsWith(".java"))
+                .map(file -> new SourceMembers(TextFile.decode(file.getValue())))
+                .flatMap(source -> source.tokens().keySet().stream())
+                .map(name -> "." + name)
+                .toList();
+    }
+
+    /** Turns {@code test/bank/BankTest.java} into {@code BankTest}, and {@code bank.A$B#c} into {@code A.B.c}. */
+    private static String withoutPackage(String name) {
+        return name.replaceFirst("\\.java$", "").replaceFirst(".*[./]", "").replaceAll("[#$]", ".");
     }
 
     /** Whether the teacher has made that path public, with the content that the file has now. */

@@ -297,6 +297,7 @@ class KeptBackTest {
         SampleExercise exercise = withStarter(bus, bus)
                 .with("in/test/VanTest.java", van)
                 .with("start/test/VanTest.java", van)
+                .with("start/README.md", "A bus pays more than a car. VanTest comes later.")
                 .with("start/answers.txt", isRecorded ? "907" : "");
         Path first = exercise.draft("--starter start " + options);
         Path lab = Files.move(
