@@ -1,6 +1,5 @@
 package gossipkit.mutants;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -51,16 +50,8 @@ public record MutantDiff(MutantHeader header, List<FilePatch> patches) {
     public SortedMap<String, String> applyToEdited(SortedMap<String, String> reference) {
         try {
             return apply(reference);
-        } catch (BrokenMutant exactly) {
-            List<FilePatch> refitted = new ArrayList<>();
-            for (FilePatch patch : patches) {
-                FileRefit refit = new FileRefit(patch, reference.get(patch.file()));
-                if (!refit.misfits().isEmpty()) {
-                    throw exactly;
-                }
-                refitted.add(FilePatch.parse(refit.text()));
-            }
-            return FilePatch.applyAll(refitted, reference);
+        } catch (BrokenMutant contextDiffers) {
+            return FilePatch.applyAll(new Refit(List.of(), patches, reference).checkedText(), reference);
         }
     }
 }

@@ -20,11 +20,17 @@ public final class Refit {
      * @throws BrokenMutant if that is no diff
      */
     public Refit(String text, SortedMap<String, String> reference) {
+        this(DiffParts.of(text), reference);
+    }
+
+    private Refit(DiffParts parts, SortedMap<String, String> reference) {
+        this(parts.header(), parts.files().stream().map(FilePatch::parse).toList(), reference);
+    }
+
+    Refit(List<String> header, List<FilePatch> patches, SortedMap<String, String> reference) {
+        this.header = header;
         this.reference = reference;
-        DiffParts parts = DiffParts.of(text);
-        this.header = parts.header();
-        for (List<String> part : parts.files()) {
-            FilePatch patch = FilePatch.parse(part);
+        for (FilePatch patch : patches) {
             if (files.put(patch.file(), new FileRefit(patch, reference.get(patch.file()))) != null) {
                 throw new BrokenMutant("names " + patch.file() + " twice: put its hunks under one ---");
             }
