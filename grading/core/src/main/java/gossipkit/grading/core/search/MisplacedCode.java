@@ -1,6 +1,5 @@
 package gossipkit.grading.core.search;
 
-import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
@@ -8,7 +7,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
-import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -36,8 +34,7 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
         }
         try {
             SourceTree tree = new FolderTree(lab.id(), handout.root(), mayBeOfLab());
-            return findsOtherCode(
-                    new SubmissionInventory(lab.id(), tree, new UnpackLimit(lab.id()), new SourceScanCache()));
+            return findsOtherCode(new SubmissionInventory(lab.id(), tree));
         } catch (Ungradable why) {
             return why.verdict() == Verdict.AMBIGUOUS;
         } catch (IOException unreadable) {

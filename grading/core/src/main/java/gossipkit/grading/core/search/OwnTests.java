@@ -1,13 +1,11 @@
 package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.archive.FileKinds;
-import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -58,8 +56,7 @@ public final class OwnTests {
                 || FileKinds.mayBeData(path) && !path.contains(".jav");
         try {
             SourceTree tree = new FolderTree(name, kit.rootOf(lab).resolve(project), wanted);
-            return new TestSearch(new SubmissionInventory(name, tree, new UnpackLimit(name), new SourceScanCache()))
-                    .find(lab);
+            return new TestSearch(new SubmissionInventory(name, tree)).find(lab);
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }

@@ -1,10 +1,8 @@
 package gossipkit.grading.core.search;
 
-import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.SourceScanCache;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.Closeable;
@@ -154,8 +152,7 @@ public record Submission(
         try {
             if (snapshot.isPresent()) {
                 try (OpenTree files = snapshot.get().get()) {
-                    return reader.read(
-                            new SubmissionInventory(name, files, new UnpackLimit(name), new SourceScanCache()));
+                    return reader.read(new SubmissionInventory(name, files));
                 }
             }
             for (Path upload : uploads.values()) {

@@ -64,6 +64,10 @@ final class SubmissionInventory {
         this(name, uploads, new UnpackLimit(name));
     }
 
+    SubmissionInventory(String name, SourceTree top) throws IOException, Ungradable {
+        this(name, top, new UnpackLimit(name), new SourceScanCache());
+    }
+
     private SubmissionInventory(String name, Map<String, Path> uploads, UnpackLimit unpackLimit)
             throws IOException, Ungradable {
         this(name, treeOf(name, uploads, unpackLimit), unpackLimit, new SourceScanCache());
