@@ -1,8 +1,10 @@
 package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.mutation.CheckKills;
 import gossipkit.grading.mutation.ExplainedMutant;
 import gossipkit.grading.mutation.KillMatrix;
 import gossipkit.grading.mutation.MutantResult;
@@ -147,10 +149,18 @@ public record InstructorReport(
         return texts;
     }
 
+    /** The checks of the matrix, and the guarantees that it lacks because they are no mutant's killer. */
+    Stream<String> checkIds() {
+        return Stream.concat(
+                        matrix.checks().stream().map(CheckKills::check),
+                        lab().guarantees().stream().map(Guarantee::check))
+                .distinct();
+    }
+
     /** The ids of the rules that no check checks. A sentence of a first page has the id of its check. */
     public List<String> unguarded() {
-        Set<String> guarded = matrix.checks().stream()
-                .flatMap(check -> Stream.concat(Stream.of(check.check()), check.rules().stream()))
+        Set<String> guarded = Stream.concat(
+                        checkIds(), matrix.checks().stream().flatMap(check -> check.rules().stream()))
                 .collect(Collectors.toSet());
         return lab().rulesInForce().stream()
                 .map(Rule::id)

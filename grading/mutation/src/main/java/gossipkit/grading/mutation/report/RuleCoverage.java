@@ -37,8 +37,6 @@ public record RuleCoverage(Rule rule, List<String> checks, List<MutantResult> mu
 
     private static List<CheckInfo> checksIn(InstructorReport report) {
         CheckCatalogue catalogue = CheckCatalogue.unverified(report.lab());
-        return report.matrix().checks().stream()
-                .flatMap(kills -> catalogue.check(kills.check()).stream())
-                .toList();
+        return report.checkIds().flatMap(id -> catalogue.check(id).stream()).toList();
     }
 }
