@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -294,6 +295,7 @@ class OldCourseTest {
     void clonesGetTheBetterOfTheirPunctualAndTheirLateMark() throws Exception {
         // The last release in which a late commit replaced a better one.
         unpack(new Release("1.9.0"), "clones.zip");
+        settleWhoseCommitsTheyAre();
         Map<String, String> best = marksIn(recorded.resolve("late"));
         marksIn(recorded.resolve("at-deadline"))
                 .forEach((learner, mark) -> best.merge(
@@ -301,18 +303,35 @@ class OldCourseTest {
 
         assertThat(regradeClones("late")).containsPattern("Dee Lane: no mark -> .*the best accepted commit counts");
 
-        assertThat(marksIn(folder.resolve("late"))).isEqualTo(best);
+        assertThat(marksIn(folder.resolve("late"))).containsAllEntriesOf(best);
+    }
+
+    @Test
+    void clonesWhoseCommitsMayBeTheInstructorsLoseTheirMarksWithANotice() throws Exception {
+        unpack(Release.latest(), "clones.zip");
+
+        assertThat(regradeClones("at-deadline"))
+                .containsPattern("Ada Byron: 95.0 passed -> no mark.* the reference \\(rule 11\\)")
+                .containsPattern("Bob Kahn: 83.3 passed -> no mark.* another team has too \\(rule 11\\)")
+                .contains("no mark for 5 learners", ".handouts");
     }
 
     @Test
     void clonesGetTheSameMarksAtTheDeadline() throws Exception {
         unpack(Release.latest(), "clones.zip");
+        settleWhoseCommitsTheyAre();
 
         assertThat(regradeClones("at-deadline")).contains("differ from the last run: 0");
 
         assertThat(marksIn(folder.resolve("at-deadline")))
                 .containsEntry("Cy Young", "100.0")
-                .isEqualTo(marksIn(recorded.resolve("at-deadline")));
+                .containsAllEntriesOf(marksIn(recorded.resolve("at-deadline")));
+    }
+
+    /** One author, whom the roster lacks, has made all recorded commits, and the recorded course names no handout. */
+    private void settleWhoseCommitsTheyAre() throws Exception {
+        instructor.kit(0, "handout handout" + TILL);
+        Files.writeString(folder.resolve("roster.csv"), "Learner,learner\n", StandardOpenOption.APPEND);
     }
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
