@@ -115,6 +115,14 @@ class PlantedSecretsTest {
     }
 
     @Test
+    void theNamesThatOptionsHideStayOutOfTheHandoutsSettings() throws Exception {
+        handOut(new GeneratedProject(
+                Layout.FLAT, Packages.ONE, Starter.NONE, List.of(Secret.METHOD_OPTION, Secret.SECOND_CLASS_OPTION)));
+
+        assertThat(new MarkerSearch(folder).inFiles("handout").places()).isEmpty();
+    }
+
+    @Test
     void theProjectsUseEveryWayToHide() {
         assertThat(eachLayoutAndEachStarter())
                 .flatMap(GeneratedProject::secrets)

@@ -31,7 +31,7 @@ public final class Fingerprint {
     /** The values of lab.yaml that only people read, or that the hash of the sources covers. */
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
             + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category|dependsOn)\\b"
-            + "|/exercise/imported/(files|hidden|resources|workingDirectory)\\b"
+            + "|/exercise/imported/(files|hidden|javaData|keptBack|published|resources|workingDirectory)\\b"
             + "|/classicMistakes/[^/=]+/name=|/page/(hours|shared|checks/[^/=]+/hints)\\b");
     /** The values of lab.yaml that a batch reapplies to cached grades, so that a change needs no regrade. */
     static final Pattern MARKING = Pattern.compile(

@@ -12,6 +12,7 @@ import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -21,8 +22,20 @@ import java.util.stream.Stream;
 /** An imported lab for a grader that learners can read: no hidden files, and nothing private in its lab.yaml. */
 final class PublicProject {
 
-    private static final Pattern FILE_LIST_KEY =
-            Pattern.compile("/exercise/imported/(files|hidden|published|resources|workingDirectory)");
+    private static final Pattern KEY_OF_IMPORT = Pattern.compile("/exercise/imported/(\\w+)");
+    /** Learners get no other key of an import, since it may name a hidden test or a private file. */
+    private static final Set<String> PUBLIC_KEYS = Set.of(
+            "includeDisabled",
+            "isolateTests",
+            "leftOut",
+            "libraries",
+            "limitFactor",
+            "locale",
+            "packages",
+            "starterHash",
+            "strictLimits",
+            "testsOnly",
+            "writtenPassMark");
     /** An entry of lab.yaml about one check: group 1 is the task, and group 2 the check's name. */
     private static final Pattern CHECK_ENTRY = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
 
@@ -83,8 +96,10 @@ final class PublicProject {
         if (type.matches()) {
             return files.containsKey(Folder.CLASSES.path(false) + type.group(1));
         }
-        return value.startsWith(LEFT_OUT)
-                ? visible.check(value.substring(LEFT_OUT.length())).isPresent()
-                : !FILE_LIST_KEY.matcher(value).matches();
+        if (value.startsWith(LEFT_OUT)) {
+            return visible.check(value.substring(LEFT_OUT.length())).isPresent();
+        }
+        Matcher key = KEY_OF_IMPORT.matcher(value);
+        return !key.matches() || PUBLIC_KEYS.contains(key.group(1));
     }
 }
