@@ -34,6 +34,7 @@ class HandoutCommandsTest {
 
     private static final String CHECK = "hear.news-is-delivered-once";
     private static final String CHECK_OF_FLAGSHIP = "bootstrap.is-born-knowing-only-itself";
+    private static final String OTHER_SUBJECT = "old-try";
     private static final Map<String, String> PLACEHOLDERS = Map.of(
             "LAB", "rumour",
             "ITEM", "hear",
@@ -64,7 +65,10 @@ class HandoutCommandsTest {
                 BufferedReader output = runner.inputReader(StandardCharsets.UTF_8)) {
             // Grading a starter is quick, and leaves failures to replay. Experiments need a finished class.
             run(commands, false, input, output);
-            solve(handout);
+            for (Lab lab : Labs.all()) {
+                writeSolution(lab, handout.exercise(lab));
+            }
+            writeSolution(Labs.flagship(), Files.createDirectory(handout.root().resolve(OTHER_SUBJECT)));
             copyExampleTest(handout, Labs.of(PLACEHOLDERS.get("LAB")));
             run(commands, true, input, output);
         } finally {
@@ -107,7 +111,7 @@ class HandoutCommandsTest {
         }
         if (typed.contains("--seeds")) {
             typed.set(typed.indexOf("--seeds") + 1, "1");
-        } else if (typed.contains("--compare") || typed.contains("--claims")) {
+        } else if (Stream.of("--compare", "--claims", OTHER_SUBJECT).anyMatch(typed::contains)) {
             typed.addAll(List.of("--seeds", "1"));
         }
         return typed;
@@ -125,14 +129,12 @@ class HandoutCommandsTest {
                 .start();
     }
 
-    private static void solve(KitFolder handout) throws IOException {
-        for (Lab lab : Labs.all()) {
-            try (Stream<Path> files = Files.list(Checkout.KIT.solution(lab))) {
-                for (Path file : files.toList()) {
-                    Files.writeString(
-                            handout.exercise(lab).resolve(file.getFileName()),
-                            Files.readString(file).replace("gossipkit.solution.", "gossipkit.exercise."));
-                }
+    private static void writeSolution(Lab lab, Path target) throws IOException {
+        try (Stream<Path> files = Files.list(Checkout.KIT.solution(lab))) {
+            for (Path file : files.toList()) {
+                Files.writeString(
+                        target.resolve(file.getFileName()),
+                        Files.readString(file).replace("gossipkit.solution.", "gossipkit.exercise."));
             }
         }
     }
