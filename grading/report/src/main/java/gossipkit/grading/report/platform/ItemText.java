@@ -20,12 +20,18 @@ final class ItemText {
         this.failures = new FailureText(commands, hintSteps);
     }
 
-    /** With each failure in full. What does not fit into so many bytes is left out whole, and counted. */
+    /**
+     * With each failure in full. What does not fit into so many bytes is left out whole, and counted. The first failure
+     * gives up its diagram instead, if that is enough.
+     */
     String inFull(ItemReport item, int bytesMax) {
         StringBuilder text = new StringBuilder(start(item));
         Room room = new Room(bytesMax);
-        for (CheckReport check : item.writtenFailures()) {
-            text.append(room.take("\n" + failures.full(check)));
+        List<CheckReport> checks = item.writtenFailures();
+        for (CheckReport check : checks) {
+            String full = "\n" + failures.full(check);
+            boolean needsCut = check == checks.getFirst() && !room.holds(full);
+            text.append(room.take(needsCut ? "\n" + failures.full(check.withoutDiagram()) : full));
         }
         return text + room.note() + notWritten(item);
     }

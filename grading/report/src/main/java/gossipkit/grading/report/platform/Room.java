@@ -15,13 +15,20 @@ final class Room {
 
     /** That failure if there is room for all of it, and then there is less; otherwise nothing. */
     String take(String failure) {
-        int needed = failure.getBytes(StandardCharsets.UTF_8).length;
-        if (needed > bytes) {
+        if (!holds(failure)) {
             leftOut++;
             return "";
         }
-        bytes -= needed;
+        bytes -= size(failure);
         return failure;
+    }
+
+    boolean holds(String failure) {
+        return size(failure) <= bytes;
+    }
+
+    private static int size(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** A paragraph on what is left out, or nothing if nothing is. */
