@@ -247,6 +247,7 @@ class CourseTest {
 
         for (String reports : List.of("reports", "code/reports", "own/reports", "own/class.html")) {
             assertThat(CodeSources.filesIn(folder.resolve(reports)).values())
+                    .filteredOn(file -> !file.endsWith(".gossipkit.sha256"))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(file)
                             .content(StandardCharsets.UTF_8)
