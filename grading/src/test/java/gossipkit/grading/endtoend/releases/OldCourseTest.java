@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -303,7 +304,7 @@ class OldCourseTest {
 
         assertThat(regradeClones("late")).containsPattern("Dee Lane: no mark -> .*the best accepted commit counts");
 
-        assertThat(marksIn(folder.resolve("late"))).containsAllEntriesOf(best);
+        assertThat(marksIn(folder.resolve("late"))).isEqualTo(withAuthorsRow(best));
     }
 
     @Test
@@ -325,13 +326,20 @@ class OldCourseTest {
 
         assertThat(marksIn(folder.resolve("at-deadline")))
                 .containsEntry("Cy Young", "100.0")
-                .containsAllEntriesOf(marksIn(recorded.resolve("at-deadline")));
+                .isEqualTo(withAuthorsRow(marksIn(recorded.resolve("at-deadline"))));
     }
 
     /** One author, whom the roster lacks, has made all recorded commits, and the recorded course names no handout. */
     private void settleWhoseCommitsTheyAre() throws Exception {
         instructor.kit(0, "handout handout" + TILL);
         Files.writeString(folder.resolve("roster.csv"), "Learner,learner\n", StandardOpenOption.APPEND);
+    }
+
+    /** That author has no clone, and so no mark. */
+    private static Map<String, String> withAuthorsRow(Map<String, String> marks) {
+        Map<String, String> all = new HashMap<>(marks);
+        all.put("Learner", "");
+        return all;
     }
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
